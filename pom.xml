@@ -23,12 +23,8 @@
     <module>part-3a</module>
     <module>part-3b</module>
     <module>part-3c</module>
-    <module>workbench/engine</module>
-    <module>workbench/explain</module>
-    <module>workbench/tutor</module>
-    <module>workbench/commands</module>
     <module>docs/exercises</module>
-    <module>workbench/tests</module>
+    <module>workbench</module>
   </modules>
 
   <properties>
@@ -37,19 +33,12 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <main.class/>
-    <!-- Whether a jar's manifest names its libraries, and where they are, relative to the jar. -->
+    <!-- Whether a jar's manifest names its libraries, which are in lib beside the jar. -->
     <names.libraries>false</names.libraries>
-    <libraries>lib/</libraries>
-    <!-- A newer JDK may have new warnings, and a formatter that does not run on it. So only -Pall, which contributors run, has these gates. -->
-    <if.warned>-Xlint:all</if.warned>
     <!-- The tag of the tests that run with -Pall only. -->
     <excludedGroups>slow</excludedGroups>
     <trimStackTrace>true</trimStackTrace>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <!-- How many seeds the parts' simulation tests run. -->
-    <seeds>100</seeds>
-    <!-- Whether a browser that is installed, but can't start, fails its tests instead of skipping them. -->
-    <browser.must.start>false</browser.must.start>
     <!-- For the JVM of the tests. They keep all processors busy, so its own threads, which collect garbage and compile, would slow them down.
          Most tests run a lot of code, but only briefly, so the optimizing compiler C2 would cost more than it gains. Without C2, the JVM
          reserves too little room for compiled code. The initial sizes save the full collections with which a JVM would grow. -->
@@ -69,23 +58,10 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <archunit.version>1.5.1</archunit.version>
-    <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <axe-core.version>4.14.1</axe-core.version>
-    <commonmark.version>0.33.0</commonmark.version>
-    <d3.version>7.9.2</d3.version>
-    <edn.version>0.7.1</edn.version>
-    <fressian.version>0.6.8</fressian.version>
     <error-prone.version>2.54.0</error-prone.version>
     <jackson.version>3.3.1</jackson.version>
-    <jazzer.version>0.30.0</jazzer.version>
-    <jmh.version>1.37</jmh.version>
     <junit.version>6.1.3</junit.version>
-    <lunr.version>2.3.9</lunr.version>
-    <picocli.version>4.7.7</picocli.version>
-    <prismjs.version>1.30.0</prismjs.version>
-    <java-diff-utils.version>4.18</java-diff-utils.version>
-    <selenium.version>4.55.0</selenium.version>
     <google-java-format.version>2.0.0</google-java-format.version>
 
     <!-- Tests run in parallel, so they must not share state: no static variables, no System.setOut. Two run for each processor: JUnit's
@@ -103,7 +79,7 @@
     </junit.configuration>
   </properties>
 
-  <!-- Our modules, and the libraries that several of them use. Any other library is declared only in its module. -->
+  <!-- What common, the parts and the exercises use. The workbench has its own list, in workbench/pom.xml. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -112,85 +88,9 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>glomers</groupId>
-        <artifactId>workbench-engine</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>glomers</groupId>
-        <artifactId>workbench-engine</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>glomers</groupId>
-        <artifactId>workbench-explain</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>glomers</groupId>
-        <artifactId>workbench-tutor</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>glomers</groupId>
-        <artifactId>workbench</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>glomers</groupId>
-        <artifactId>part-3a</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>glomers</groupId>
-        <artifactId>part-3b</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>glomers</groupId>
-        <artifactId>part-3c</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>glomers</groupId>
-        <artifactId>exercises</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>info.picocli</groupId>
-        <artifactId>picocli</artifactId>
-        <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>us.bpsm</groupId>
-        <artifactId>edn-java</artifactId>
-        <version>${edn.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.fressian</groupId>
-        <artifactId>fressian</artifactId>
-        <version>${fressian.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.github.java-diff-utils</groupId>
-        <artifactId>java-diff-utils</artifactId>
-        <version>${java-diff-utils.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm</artifactId>
-        <version>${asm.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.seleniumhq.selenium</groupId>
-        <artifactId>selenium-chrome-driver</artifactId>
-        <version>${selenium.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -267,7 +167,6 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all</arg>
-              <arg>${if.warned}</arg>
               <!-- Compiles string concatenation to plain calls. Otherwise the JVM generates code for it at run time, which delays a node's first message. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
@@ -282,19 +181,26 @@
               <addMavenDescriptor>false</addMavenDescriptor>
               <manifest>
                 <addClasspath>${names.libraries}</addClasspath>
-                <classpathPrefix>${libraries}</classpathPrefix>
+                <classpathPrefix>lib/</classpathPrefix>
                 <mainClass>${main.class}</mainClass>
               </manifest>
             </archive>
           </configuration>
         </plugin>
         <plugin>
-          <!-- Copies the libraries to where the jars' manifests name them. -->
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
+          <configuration>
+            <!-- For dependency:analyze-only, which checks that a module declares the libraries that it uses, and no others. A library that
+                 consists of several jars is declared by its main one, and every module gets JUnit and AssertJ. -->
+            <failOnWarning>true</failOnWarning>
+            <ignoredUsedUndeclaredDependencies>org.junit.*,org.opentest4j,*:jackson-core,*:jackson-annotations</ignoredUsedUndeclaredDependencies>
+            <ignoredUnusedDeclaredDependencies>org.junit.jupiter,org.assertj</ignoredUnusedDeclaredDependencies>
+          </configuration>
           <executions>
             <execution>
               <?m2e ignore?>
+              <!-- Copies the libraries to where the jars' manifests name them. -->
               <id>lib</id>
               <phase>package</phase>
               <goals>
@@ -334,33 +240,10 @@
           <version>3.7.0</version>
           <configuration>
             <excludedEnvironmentVariables>${users.settings}</excludedEnvironmentVariables>
-            <systemPropertyVariables>
-              <seeds>${seeds}</seeds>
-              <browser.must.start>${browser.must.start}</browser.must.start>
-            </systemPropertyVariables>
             <properties>
               <configurationParameters>${junit.configuration}</configurationParameters>
             </properties>
           </configuration>
-        </plugin>
-        <plugin>
-          <!-- Tests of real processes (*IT) come after packaging: they run the jars that a user runs. -->
-          <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.7.0</version>
-          <configuration>
-            <excludedEnvironmentVariables>${users.settings}</excludedEnvironmentVariables>
-            <properties>
-              <configurationParameters>${junit.configuration}</configurationParameters>
-            </properties>
-          </configuration>
-          <executions>
-            <execution>
-              <goals>
-                <goal>integration-test</goal>
-                <goal>verify</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <!-- With `mvn install`, the jars have their sources beside them, and with -Pall their Javadoc. -->
@@ -595,18 +478,14 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -Pall verify: all tests, the slow ones included, the code format, warnings and the Javadoc. -->
+      <!-- mvn -Pall verify: all tests, the slow ones included, the code format, warnings and the Javadoc. A newer JDK may have new warnings,
+           and a formatter that does not run on it, so the default build has none of these gates. -->
       <id>all</id>
-      <modules>
-        <module>workbench/dist</module>
-      </modules>
       <properties>
         <excludedGroups/>
-        <seeds>1000</seeds>
-        <browser.must.start>true</browser.must.start>
         <!-- Long tests benefit from C2. It must keep an exception's stack, which explanations need. -->
         <long.tests>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80 -XX:-OmitStackTraceInFastThrow</long.tests>
-        <if.warned>-Werror</if.warned>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
       </properties>
       <build>
         <plugins>
@@ -673,20 +552,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- mvn -Pdist package: the packages for people who only use the workbook, in target. -->
-      <id>dist</id>
-      <modules>
-        <module>workbench/dist</module>
-      </modules>
-    </profile>
-    <profile>
-      <!-- mvn -Pbenchmarks package -DskipTests: runs the benchmarks. They are not part of the normal build. -->
-      <id>benchmarks</id>
-      <modules>
-        <module>workbench/benchmarks</module>
-      </modules>
     </profile>
     <profile>
       <!-- mvn -Pmutation test-compile: runs the quick tests on one changed line after another. target/pit-reports of each module shows the

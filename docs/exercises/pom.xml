@@ -14,11 +14,6 @@
   <artifactId>exercises</artifactId>
   <description>Our solutions to the chapters' exercises</description>
 
-  <properties>
-    <names.libraries>true</names.libraries>
-    <libraries>../../../workbench/commands/target/lib/</libraries>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>glomers</groupId>

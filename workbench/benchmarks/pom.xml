@@ -6,9 +6,8 @@
 
   <parent>
     <groupId>glomers</groupId>
-    <artifactId>glomers</artifactId>
+    <artifactId>workbench-parent</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>benchmarks</artifactId>
@@ -23,7 +22,12 @@
   <dependencies>
     <dependency>
       <groupId>glomers</groupId>
-      <artifactId>workbench</artifactId>
+      <artifactId>common</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>workbench-engine</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -6,9 +6,8 @@
 
   <parent>
     <groupId>glomers</groupId>
-    <artifactId>glomers</artifactId>
+    <artifactId>workbench-parent</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>workbench</artifactId>
@@ -23,6 +22,14 @@
     <dependency>
       <groupId>glomers</groupId>
       <artifactId>common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>workbench-engine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>workbench-explain</artifactId>
     </dependency>
     <dependency>
       <groupId>glomers</groupId>
@@ -74,50 +81,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <?m2e ignore?>
-            <!-- Maven keeps the output of a package that has left this module, and it would hide the package in its own module.
-                 Ant resolves the test class path, which is complete only from this phase on. -->
-            <id>moved-packages</id>
-            <phase>test-compile</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <!-- Maven also keeps the copy of a library that is not a dependency any more. -->
-                <delete quiet="true">
-                  <fileset dir="${project.build.directory}/lib" includes="jline-*.jar,progressbar-*.jar"/>
-                </delete>
-                <delete includeemptydirs="true" quiet="true">
-                  <fileset dir="${project.build.outputDirectory}" includes="glomers/workbench/*/**">
-                    <present present="srconly" targetdir="${project.build.sourceDirectory}">
-                      <regexpmapper from="^(glomers/workbench/[^/]+)" to="\1"/>
-                    </present>
-                  </fileset>
-                </delete>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-source-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>all</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-javadoc-plugin</artifactId>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

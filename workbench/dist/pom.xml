@@ -6,15 +6,17 @@
 
   <parent>
     <groupId>glomers</groupId>
-    <artifactId>glomers</artifactId>
+    <artifactId>workbench-parent</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>dist</artifactId>
   <description>The packages: the workbook without its build, and the same with a Java runtime</description>
 
   <properties>
+    <!-- Nobody depends on this module, so it needs no jars of sources and Javadoc. -->
+    <maven.source.skip>true</maven.source.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <platform>linux</platform>
     <webjars>/META-INF/resources/webjars</webjars>
   </properties>
@@ -53,11 +55,11 @@
     </dependency>
     <dependency>
       <groupId>glomers</groupId>
-      <artifactId>workbench</artifactId>
+      <artifactId>workbench-engine</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Has the class that starts a browser, and makes Maven build the parts first. -->
+      <!-- Has the class that starts a browser, and makes Maven build the parts and the commands first. -->
       <groupId>glomers</groupId>
       <artifactId>workbench-tests</artifactId>
       <version>${project.version}</version>

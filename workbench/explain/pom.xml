@@ -6,9 +6,8 @@
 
   <parent>
     <groupId>glomers</groupId>
-    <artifactId>glomers</artifactId>
+    <artifactId>workbench-parent</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>workbench-explain</artifactId>
@@ -20,6 +19,10 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>common</artifactId>
+    </dependency>
     <dependency>
       <groupId>glomers</groupId>
       <artifactId>workbench-engine</artifactId>
@@ -71,23 +74,5 @@
         <filtering>true</filtering>
       </resource>
     </resources>
-    <plugins>
-      <plugin>
-        <artifactId>maven-source-plugin</artifactId>
-      </plugin>
-    </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>all</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-javadoc-plugin</artifactId>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -6,9 +6,8 @@
 
   <parent>
     <groupId>glomers</groupId>
-    <artifactId>glomers</artifactId>
+    <artifactId>workbench-parent</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>workbench-tutor</artifactId>
@@ -20,6 +19,14 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>glomers</groupId>
+      <artifactId>workbench-engine</artifactId>
+    </dependency>
     <dependency>
       <groupId>glomers</groupId>
       <artifactId>workbench-explain</artifactId>
@@ -43,25 +50,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-source-plugin</artifactId>
-      </plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <profile>
-      <id>all</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-javadoc-plugin</artifactId>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -168,13 +168,15 @@ class ReferencesTest {
   /** The files in a directory of each module. A learner's projects may lie beside the modules. */
   private static Stream<Path> sources(String directory) throws IOException {
     List<Path> found = new ArrayList<>();
-    String pom = Files.readString(PagesTest.HOME.resolve("pom.xml"));
-    for (MatchResult module :
-        Pattern.compile("<module>(.+)</module>").matcher(pom).results().toList()) {
-      Path root = PagesTest.HOME.resolve(module.group(1)).resolve(directory);
-      if (Files.exists(root)) {
-        try (Stream<Path> files = Files.walk(root)) {
-          files.filter(Files::isRegularFile).forEach(found::add);
+    for (Path parent : List.of(PagesTest.HOME, PagesTest.HOME.resolve("workbench"))) {
+      String pom = Files.readString(parent.resolve("pom.xml"));
+      for (MatchResult module :
+          Pattern.compile("<module>(.+)</module>").matcher(pom).results().toList()) {
+        Path root = parent.resolve(module.group(1)).resolve(directory);
+        if (Files.exists(root)) {
+          try (Stream<Path> files = Files.walk(root)) {
+            files.filter(Files::isRegularFile).forEach(found::add);
+          }
         }
       }
     }
