@@ -47,7 +47,7 @@ public final class Programs {
   }
 
   /** An executable file that a build makes, perhaps only later. */
-  static SystemUnderTest built(Path bin, List<String> args) {
+  public static SystemUnderTest built(Path bin, List<String> args) {
     Path file = bin.toAbsolutePath().normalize();
     return SystemUnderTest.executable(nameOf(file), file, args);
   }

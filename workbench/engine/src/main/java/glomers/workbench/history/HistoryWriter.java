@@ -27,9 +27,9 @@ public final class HistoryWriter implements Consumer<Operation>, AutoCloseable {
   /** The maximum number of values written as lists, over all reads. They take about 50 MB. */
   static final long MOST_LISTED = 8_000_000;
 
-  static final String FIRST = "first";
-  static final String OF = "of";
-  static final String THEN = "then";
+  public static final String FIRST = "first";
+  public static final String OF = "of";
+  public static final String THEN = "then";
 
   private final JsonGenerator json;
   private final long mostListed;
@@ -51,7 +51,7 @@ public final class HistoryWriter implements Consumer<Operation>, AutoCloseable {
   /**
    * @param mostListed the maximum number of values written as lists, over all reads
    */
-  HistoryWriter(OutputStream out, long mostListed) {
+  public HistoryWriter(OutputStream out, long mostListed) {
     json =
         new JsonMapper(DeepJson.ofRecords().build())
             .writer()

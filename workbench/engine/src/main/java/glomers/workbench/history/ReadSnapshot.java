@@ -106,7 +106,7 @@ public final class ReadSnapshot {
   }
 
   /** The {@link #values}, backed by an array. */
-  LongList list() {
+  public LongList list() {
     if (shown != null) {
       return LongList.of(shown);
     }

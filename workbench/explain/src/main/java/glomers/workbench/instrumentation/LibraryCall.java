@@ -117,7 +117,7 @@ public final class LibraryCall {
   }
 
   /** Whether {@code result} is a thread-safe object of the JDK, or a view of one. */
-  boolean isThreadSafe(Object result) {
+  public boolean isThreadSafe(Object result) {
     return result != null
         && (views.monitor(result) != null
             || ThreadSafety.of(views.backingObject(result)) == ThreadSafety.CONCURRENT);

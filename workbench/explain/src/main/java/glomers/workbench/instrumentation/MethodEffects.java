@@ -171,7 +171,7 @@ public record MethodEffects(
    * Whether a call on a concurrent object may publish the caller's earlier actions. An unknown
    * method is assumed to do so, because a missing edge would make a correct program look racy.
    */
-  boolean mayPublish() {
+  public boolean mayPublish() {
     return writes || !(iterates || returnsView || ONLY_OBSERVES.matcher(name).matches());
   }
 
@@ -181,7 +181,7 @@ public record MethodEffects(
   }
 
   /** Whether the library may still traverse an operand after the observer has seen the call end. */
-  boolean traversesLater() {
+  public boolean traversesLater() {
     return makesIterator() || isConstructor();
   }
 

@@ -150,7 +150,7 @@ public final class RunData {
   }
 
   /** The explanations as the terminal tells them, by value. */
-  static Map<Long, List<String>> stories(List<Explanation> explanations) {
+  public static Map<Long, List<String>> stories(List<Explanation> explanations) {
     Map<Long, List<String>> stories = new LinkedHashMap<>();
     explanations.forEach(it -> stories.put(it.value(), it.story()));
     return stories;

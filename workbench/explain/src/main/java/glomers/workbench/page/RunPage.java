@@ -26,7 +26,7 @@ public final class RunPage {
   private static final long EXPLAINING_STEPS = 10_000_000;
 
   /** The version of the format of the data. */
-  static final int FORMAT = 1;
+  public static final int FORMAT = 1;
 
   private RunPage() {}
 

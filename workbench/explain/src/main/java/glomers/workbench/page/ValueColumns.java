@@ -40,7 +40,7 @@ public final class ValueColumns {
    *
    * @param run the source of the arrival times; if empty, those times are omitted
    */
-  static Map<String, Object> of(
+  public static Map<String, Object> of(
       Collection<Operation> history, Optional<TracedRun> run, List<String> nodes)
       throws IOException {
     List<ValueFate> all = SetFull.fates(history);
