@@ -3,7 +3,6 @@ package glomers.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.part3c.FaultTolerantBroadcast;
-import glomers.workbench.explain.Explainer;
 import glomers.workbench.history.HistoryWriter;
 import glomers.workbench.journal.JournalWriter;
 import glomers.workbench.report.Results;
@@ -15,6 +14,7 @@ import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Latency;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
+import glomers.workbench.values.Explainer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;

@@ -2,7 +2,6 @@ package glomers.workbench.analyze;
 
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.history.HistoryReader;
@@ -31,6 +30,7 @@ import glomers.workbench.runner.UserException;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.FileError;
 import glomers.workbench.text.Lines;
+import glomers.workbench.values.Recording;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package glomers.workbench.analyze;
 
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.explain.Explanation;
-import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.history.Operation;
 import glomers.workbench.report.Judgement;
 import glomers.workbench.run.TargetsResult;
+import glomers.workbench.values.Explanation;
+import glomers.workbench.values.Recording;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,14 +1,14 @@
 package glomers.workbench.compare;
 
 import glomers.workbench.checker.SetFull.ValueFate;
-import glomers.workbench.explain.TracedRun;
-import glomers.workbench.explain.ValueSpread;
 import glomers.workbench.history.Operation;
 import glomers.workbench.page.RunData;
 import glomers.workbench.page.ShownMessages;
 import glomers.workbench.page.ValueColumns;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.values.TracedRun;
+import glomers.workbench.values.ValueSpread;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

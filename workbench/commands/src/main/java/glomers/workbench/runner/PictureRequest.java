@@ -1,10 +1,10 @@
 package glomers.workbench.runner;
 
-import glomers.workbench.explain.Recording;
 import glomers.workbench.history.Operation;
 import glomers.workbench.report.Pictures;
 import glomers.workbench.report.Store;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.values.Recording;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

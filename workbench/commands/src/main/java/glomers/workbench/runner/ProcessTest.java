@@ -2,7 +2,6 @@ package glomers.workbench.runner;
 
 import glomers.workbench.cluster.process.ProcessCluster;
 import glomers.workbench.diagnosis.DiagnosedCluster;
-import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.history.HistoryWriter;
@@ -23,6 +22,7 @@ import glomers.workbench.run.Timeouts;
 import glomers.workbench.run.WarmUp;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.Lines;
+import glomers.workbench.values.Recording;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;

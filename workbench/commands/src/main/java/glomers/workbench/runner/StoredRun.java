@@ -1,8 +1,6 @@
 package glomers.workbench.runner;
 
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.explain.Explanation;
-import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.page.RunPage;
 import glomers.workbench.program.SystemUnderTest;
@@ -16,6 +14,8 @@ import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.FileError;
 import glomers.workbench.text.Lines;
+import glomers.workbench.values.Explanation;
+import glomers.workbench.values.Recording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -39,7 +39,7 @@ class DeterminismRulesTest {
           "history",
           "checker",
           "run..",
-          "explain",
+          "values",
           "shrink",
           "trace",
           "game");

@@ -45,7 +45,7 @@ class LayersTest {
           List.of("instrumentation"),
           List.of("races"),
           List.of("interleaving"),
-          List.of("explain"),
+          List.of("values"),
           List.of("maelstrom", "shrink"),
           List.of("trace"),
           List.of("game"),

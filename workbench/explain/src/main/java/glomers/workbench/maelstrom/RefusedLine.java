@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.joining;
 
 import glomers.common.protocol.MalformedMessageException;
 import glomers.workbench.cluster.process.MalformedLines;
-import glomers.workbench.explain.TransmissionText;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
@@ -15,6 +14,7 @@ import glomers.workbench.network.InjectedFault;
 import glomers.workbench.run.watch.ProtocolMonitor;
 import glomers.workbench.run.watch.SilencedNodes;
 import glomers.workbench.text.Printable;
+import glomers.workbench.values.TransmissionText;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,11 +1,11 @@
 package glomers.workbench.page;
 
-import glomers.workbench.explain.Explanation;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Column;
 import glomers.workbench.maelstrom.Partitions;
 import glomers.workbench.report.Row;
+import glomers.workbench.values.Explanation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

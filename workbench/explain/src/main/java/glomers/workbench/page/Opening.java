@@ -1,10 +1,10 @@
 package glomers.workbench.page;
 
-import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.report.Judgement;
 import glomers.workbench.report.Row;
 import glomers.workbench.report.VerdictText;
+import glomers.workbench.values.Explanation;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

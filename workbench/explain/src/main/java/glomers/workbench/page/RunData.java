@@ -1,6 +1,5 @@
 package glomers.workbench.page;
 
-import glomers.workbench.explain.Explanation;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
@@ -11,6 +10,7 @@ import glomers.workbench.network.InjectedFault;
 import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Link;
+import glomers.workbench.values.Explanation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

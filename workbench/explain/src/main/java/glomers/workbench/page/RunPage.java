@@ -1,11 +1,11 @@
 package glomers.workbench.page;
 
-import glomers.workbench.explain.Recording;
-import glomers.workbench.explain.TracedRun;
 import glomers.workbench.report.Judgement;
 import glomers.workbench.report.ResultRows;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.values.Recording;
+import glomers.workbench.values.TracedRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

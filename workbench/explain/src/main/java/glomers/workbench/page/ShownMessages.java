@@ -1,10 +1,10 @@
 package glomers.workbench.page;
 
-import glomers.workbench.explain.Requests;
-import glomers.workbench.explain.TracedRun;
 import glomers.workbench.journal.Column;
 import glomers.workbench.journal.MessageColumns;
 import glomers.workbench.journal.Transmission;
+import glomers.workbench.values.Requests;
+import glomers.workbench.values.TracedRun;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

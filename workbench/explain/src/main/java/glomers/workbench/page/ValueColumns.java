@@ -2,11 +2,11 @@ package glomers.workbench.page;
 
 import glomers.workbench.checker.SetFull;
 import glomers.workbench.checker.SetFull.ValueFate;
-import glomers.workbench.explain.Possession;
-import glomers.workbench.explain.Possession.Holding;
-import glomers.workbench.explain.TracedRun;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Column;
+import glomers.workbench.values.Possession;
+import glomers.workbench.values.Possession.Holding;
+import glomers.workbench.values.TracedRun;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,8 +2,6 @@ package glomers.workbench.report;
 
 import static glomers.workbench.finding.Phrases.count;
 
-import glomers.workbench.explain.Explanation;
-import glomers.workbench.explain.FinalReads;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
@@ -13,6 +11,8 @@ import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Schedule;
 import glomers.workbench.shrink.Shrinker.Shrunk;
 import glomers.workbench.text.Line;
+import glomers.workbench.values.Explanation;
+import glomers.workbench.values.FinalReads;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

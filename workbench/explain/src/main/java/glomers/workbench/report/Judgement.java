@@ -1,14 +1,14 @@
 package glomers.workbench.report;
 
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.explain.Explanation;
-import glomers.workbench.explain.FinalReads;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.FindingKind.Trait;
 import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.TargetsResult;
+import glomers.workbench.values.Explanation;
+import glomers.workbench.values.FinalReads;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package glomers.workbench.report;
 
-import glomers.workbench.explain.Recording;
-import glomers.workbench.explain.ValueSpread;
+import glomers.workbench.values.Recording;
+import glomers.workbench.values.ValueSpread;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package glomers.workbench.report;
 
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.network.InjectedFault;
@@ -14,6 +13,7 @@ import glomers.workbench.run.TargetsResult;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Targets;
 import glomers.workbench.text.DeepJson;
+import glomers.workbench.values.Explanation;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package glomers.workbench.report;
 
-import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;
@@ -11,6 +10,7 @@ import glomers.workbench.shrink.Shrinker;
 import glomers.workbench.text.Line;
 import glomers.workbench.trace.Trace;
 import glomers.workbench.trace.Tracer;
+import glomers.workbench.values.Recording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

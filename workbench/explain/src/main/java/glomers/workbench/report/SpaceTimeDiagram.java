@@ -1,14 +1,14 @@
 package glomers.workbench.report;
 
-import glomers.workbench.explain.ClientCall;
-import glomers.workbench.explain.Possession.Holding;
-import glomers.workbench.explain.Reply;
-import glomers.workbench.explain.ValueSpread;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Transmission;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.text.Markup;
+import glomers.workbench.values.ClientCall;
+import glomers.workbench.values.Possession.Holding;
+import glomers.workbench.values.Reply;
+import glomers.workbench.values.ValueSpread;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,12 +2,12 @@ package glomers.workbench.report;
 
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.run.TargetsResult;
 import glomers.workbench.text.DeepJson;
 import glomers.workbench.text.Printable;
+import glomers.workbench.values.Explanation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package glomers.workbench.report;
 
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.text.Line;
+import glomers.workbench.values.Explanation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package glomers.workbench.trace;
 
-import glomers.workbench.explain.FinalReads;
 import glomers.workbench.history.Operation;
 import glomers.workbench.message.Packet;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.values.FinalReads;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;

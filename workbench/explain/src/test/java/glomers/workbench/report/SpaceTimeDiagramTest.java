@@ -2,9 +2,6 @@ package glomers.workbench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.explain.Possession.Holding;
-import glomers.workbench.explain.Recording;
-import glomers.workbench.explain.ValueSpread;
 import glomers.workbench.journal.Transmission;
 import glomers.workbench.run.RelayNode;
 import glomers.workbench.run.Simulation;
@@ -19,6 +16,9 @@ import glomers.workbench.scenario.Schedule;
 import glomers.workbench.scenario.ScheduledFault;
 import glomers.workbench.scenario.ScheduledOperation;
 import glomers.workbench.scenario.file.ScenarioFile;
+import glomers.workbench.values.Possession.Holding;
+import glomers.workbench.values.Recording;
+import glomers.workbench.values.ValueSpread;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,8 +4,6 @@ import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.explain.Explainer;
-import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.JournalWriter;
@@ -19,6 +17,8 @@ import glomers.workbench.scenario.Schedule;
 import glomers.workbench.scenario.ScheduledFault;
 import glomers.workbench.scenario.ScheduledOperation;
 import glomers.workbench.scenario.Topology;
+import glomers.workbench.values.Explainer;
+import glomers.workbench.values.Explanation;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

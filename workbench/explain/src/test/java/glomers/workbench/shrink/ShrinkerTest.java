@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import glomers.common.node.Node;
 import glomers.common.protocol.Body;
 import glomers.workbench.cluster.NodeLog;
-import glomers.workbench.explain.Explainer;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.JournalWriter;
 import glomers.workbench.loop.EventLoop;
@@ -28,6 +27,7 @@ import glomers.workbench.scenario.Topology;
 import glomers.workbench.shrink.Shrinker.Progress;
 import glomers.workbench.shrink.Shrinker.Shrunk;
 import glomers.workbench.text.Line;
+import glomers.workbench.values.Explainer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package glomers.workbench.learn.steps;
 
-import glomers.workbench.explain.Recording;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.Tee;
@@ -13,6 +12,7 @@ import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.file.ScenarioFile;
 import glomers.workbench.trace.Trace;
+import glomers.workbench.values.Recording;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

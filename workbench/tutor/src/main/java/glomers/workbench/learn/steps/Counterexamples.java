@@ -2,7 +2,6 @@ package glomers.workbench.learn.steps;
 
 import static glomers.workbench.finding.Phrases.count;
 
-import glomers.workbench.explain.Explanation;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.learn.steps.CounterexampleFiles.Ran;
@@ -17,6 +16,7 @@ import glomers.workbench.shrink.Shrinker;
 import glomers.workbench.text.Line;
 import glomers.workbench.trace.Trace;
 import glomers.workbench.trace.Tracer;
+import glomers.workbench.values.Explanation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.cluster.LoggedException;
-import glomers.workbench.explain.ThrownText;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.SourceLocation;
@@ -9,6 +8,7 @@ import glomers.workbench.program.SourceLines;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.ProgramCode;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.values.ThrownText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,11 @@
 package glomers.workbench.learn.steps;
 
-import glomers.workbench.explain.LateValues;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Overtime;
+import glomers.workbench.values.LateValues;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package glomers.workbench.learn.steps;
 
-import glomers.workbench.explain.LateValues;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.file.ScenarioFile;
+import glomers.workbench.values.LateValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

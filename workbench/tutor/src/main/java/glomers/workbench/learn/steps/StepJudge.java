@@ -1,7 +1,6 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.explain.FinalReads;
 import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
@@ -15,6 +14,7 @@ import glomers.workbench.run.Timeouts;
 import glomers.workbench.run.watch.Refusals;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.values.FinalReads;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
