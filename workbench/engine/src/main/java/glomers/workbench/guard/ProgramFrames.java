@@ -18,15 +18,14 @@ public final class ProgramFrames {
           "glomers.workbench.game.",
           "glomers.workbench.guard.",
           "glomers.workbench.instrumentation.",
-          "glomers.workbench.interleaving.",
           "glomers.workbench.journal.",
           "glomers.workbench.loop.",
           "glomers.workbench.message.",
           "glomers.workbench.nemesis.",
           "glomers.workbench.network.",
           "glomers.workbench.program.",
-          "glomers.workbench.races.",
           "glomers.workbench.run.",
+          "glomers.workbench.threads.",
           "glomers.workbench.trace.");
 
   /** Stands in the names of methods that a rewritten program has in addition to its own. */

@@ -3,7 +3,6 @@ package glomers.workbench.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.instrumentation.RewrittenProgram;
-import glomers.workbench.interleaving.Interleavings;
 import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.StepFailure;
@@ -13,6 +12,7 @@ import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.threads.interleaving.Interleavings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

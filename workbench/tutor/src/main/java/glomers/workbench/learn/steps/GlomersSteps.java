@@ -2,9 +2,9 @@ package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.learn.steps.RealRun.Trait;
-import glomers.workbench.races.Sharing;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.threads.races.Sharing;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;

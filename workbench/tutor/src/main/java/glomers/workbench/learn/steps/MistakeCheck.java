@@ -2,12 +2,12 @@ package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.SourceLocation;
-import glomers.workbench.interleaving.Interleaving;
-import glomers.workbench.interleaving.Interleavings;
-import glomers.workbench.races.Race;
-import glomers.workbench.races.Sharing;
 import glomers.workbench.text.Line;
 import glomers.workbench.text.Printable;
+import glomers.workbench.threads.interleaving.Interleaving;
+import glomers.workbench.threads.interleaving.Interleavings;
+import glomers.workbench.threads.races.Race;
+import glomers.workbench.threads.races.Sharing;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;

@@ -1,16 +1,16 @@
 package glomers.workbench.learn.steps;
 
 import glomers.common.node.NodeProgram;
-import glomers.workbench.interleaving.Interleaving;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.races.Race;
-import glomers.workbench.races.Sharing;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
+import glomers.workbench.threads.interleaving.Interleaving;
+import glomers.workbench.threads.races.Race;
+import glomers.workbench.threads.races.Sharing;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -2,13 +2,13 @@ package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.instrumentation.RewrittenProgram;
-import glomers.workbench.interleaving.Interleaving;
-import glomers.workbench.interleaving.Interleavings;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.ProgramException;
-import glomers.workbench.races.Race;
-import glomers.workbench.races.Races;
-import glomers.workbench.races.Sharing;
+import glomers.workbench.threads.interleaving.Interleaving;
+import glomers.workbench.threads.interleaving.Interleavings;
+import glomers.workbench.threads.races.Race;
+import glomers.workbench.threads.races.Races;
+import glomers.workbench.threads.races.Sharing;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

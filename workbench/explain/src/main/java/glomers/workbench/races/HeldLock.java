@@ -1,6 +1,0 @@
-package glomers.workbench.races;
-
-import glomers.workbench.instrumentation.Site;
-
-/** A lock that a thread holds, and the source location where it was acquired. Immutable. */
-record HeldLock(Object lock, Site site) {}

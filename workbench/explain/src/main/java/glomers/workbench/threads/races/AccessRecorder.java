@@ -1,0 +1,195 @@
+package glomers.workbench.threads.races;
+
+import glomers.workbench.instrumentation.AccessKind;
+import glomers.workbench.instrumentation.Field;
+import glomers.workbench.instrumentation.LibraryCall;
+import glomers.workbench.instrumentation.MethodEffects;
+import glomers.workbench.instrumentation.Observer;
+import glomers.workbench.instrumentation.Site;
+import glomers.workbench.instrumentation.ThreadSafety;
+import glomers.workbench.instrumentation.Views;
+import glomers.workbench.threads.HappensBefore;
+import glomers.workbench.threads.VectorClock;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.concurrent.locks.Lock;
+
+/**
+ * Records a run's accesses to state, and reports its synchronisation to {@link HappensBefore}.
+ * Confined to the simulation's thread.
+ */
+final class AccessRecorder implements Observer {
+  private final List<Site> sites;
+  private final Runnable progress;
+  private final Views views = new Views();
+  private final LogicalThreads threads = new LogicalThreads();
+  private final HappensBefore happensBefore = new HappensBefore(threads::clock);
+  private final AccessedState state;
+  private final IdentityHashMap<Object[], LibraryCall> activeCalls = new IdentityHashMap<>();
+  private Object valueToWrite; // the program is about to store this in a field; may be null
+  private Object result;
+  private int maxIndex; // the highest array index that the current task has accessed
+
+  /**
+   * Creates a recorder for one run.
+   *
+   * @param progress called as a task advances through an array. Instrumented code scans arrays
+   *     slowly, so a long scan could otherwise be aborted as an endless loop
+   */
+  AccessRecorder(List<Site> sites, Runnable progress) {
+    this.sites = sites;
+    this.progress = progress;
+    state = new AccessedState(sites, threads, views);
+  }
+
+  void beginTask() {
+    maxIndex = 0;
+    happensBefore.beginTask();
+  }
+
+  LogicalThreads threads() {
+    return threads;
+  }
+
+  RaceCandidates candidates() {
+    return state.candidates();
+  }
+
+  /** Returns a snapshot of the running thread's clock, to attach to a message or timer task. */
+  VectorClock release() {
+    return happensBefore.release();
+  }
+
+  /** Adds a happens-before edge from a {@link #release} snapshot to the running thread. */
+  void acquire(VectorClock before) {
+    happensBefore.acquire(before);
+  }
+
+  @Override
+  public void useClass(String type, boolean initializes) {
+    happensBefore.useClass(type, initializes);
+  }
+
+  @Override
+  public void enter(Object monitor, int site) {
+    threads.acquire(new HeldLock(monitor, sites.get(site)));
+    happensBefore.enter(monitor);
+  }
+
+  @Override
+  public void exit(Object monitor, int site) {
+    threads.release(monitor);
+    happensBefore.exit(monitor);
+  }
+
+  @Override
+  public void read(Object owner, int site) {
+    if (sites.get(site).access() != AccessKind.READ_TO_INCREMENT) {
+      accessField(owner, site, false);
+    }
+  }
+
+  @Override
+  public void write(Object owner, Object old, int site) {
+    AccessKind access = sites.get(site).access();
+    if (access != AccessKind.INITIALIZE || sites.get(site).field().isVolatile()) {
+      if (access == AccessKind.INCREMENT_AND_USE) {
+        accessField(owner, site, false);
+      }
+      accessField(owner, site, true);
+    }
+    boolean differs =
+        valueToWrite != null
+            && (old != null || ThreadSafety.of(valueToWrite) != ThreadSafety.OTHER);
+    if (differs && threads.running() != null) {
+      state.candidates().addDifferingValue(owner, sites.get(site).field(), valueToWrite);
+    }
+    valueToWrite = null;
+  }
+
+  private void accessField(Object owner, int site, boolean writes) {
+    Field field = sites.get(site).field();
+    if (field.isVolatile()) {
+      happensBefore.accessVolatile(owner, field, writes);
+    } else {
+      state.accessField(owner, field, site, writes);
+    }
+  }
+
+  @Override
+  public void element(Object array, int index, int site) {
+    if (index > maxIndex) {
+      maxIndex = index;
+      progress.run();
+    }
+    state.accessElement(array, index, site);
+  }
+
+  @Override
+  public void name(Object value, int site) {
+    valueToWrite = value;
+    state.name(value, sites.get(site).field());
+  }
+
+  @Override
+  public Views views() {
+    return views;
+  }
+
+  @Override
+  public boolean before(Object[] arguments, int site) {
+    MethodEffects effects = sites.get(site).call();
+    if (effects.isOverridden(arguments)) {
+      return false;
+    }
+    if (effects.isMonitorMethod()) {
+      result = threads.holds(arguments[0]);
+      return true;
+    }
+    LibraryCall call = new LibraryCall(effects, arguments, views);
+    activeCalls.put(arguments, call);
+    if (call.receiver() instanceof ThreadLocal<?> local) {
+      threads.track(local);
+    } else if (call.receiverMonitor() != null) {
+      threads.acquire(new HeldLock(call.receiverMonitor(), sites.get(site)));
+    }
+    happensBefore.before(call, operand -> state.accessOperand(call, operand, site));
+    return false;
+  }
+
+  @Override
+  public Object result() {
+    return result;
+  }
+
+  @Override
+  public void after(Object returned, Object[] arguments, int site) {
+    LibraryCall call = activeCalls.remove(arguments);
+    if (call == null) {
+      return; // the program overrides the method
+    }
+    happensBefore.after(call, returned);
+    if (call.receiver() instanceof Lock lock) {
+      trackLock(lock, returned, site);
+    } else if (call.receiverMonitor() != null) {
+      threads.release(call.receiverMonitor());
+    }
+    views.add(call.effects(), arguments, returned);
+    if (returned != null && arguments.length > 0 && !call.effects().returnsView()) {
+      state.nameElement(returned, views.backingObject(arguments[0]));
+    }
+  }
+
+  private void trackLock(Object lock, Object returned, int site) {
+    switch (sites.get(site).call().name()) {
+      case "unlock" -> threads.release(lock);
+      case "lock", "lockInterruptibly" -> threads.acquire(new HeldLock(lock, sites.get(site)));
+      case "tryLock" -> {
+        if (Boolean.TRUE.equals(returned)) {
+          threads.acquire(new HeldLock(lock, sites.get(site)));
+        }
+      }
+      default -> {}
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package glomers.workbench.threads.races;
+
+import glomers.workbench.instrumentation.Field;
+import glomers.workbench.instrumentation.ThreadSafety;
+import java.util.regex.Pattern;
+
+/**
+ * Identifies shared state in a race report. The state is a field, a collection stored in a field,
+ * or a nested collection, such as a list in a map. Immutable.
+ *
+ * @param type the name of the state's type, without the package
+ * @param isNested whether the state is an element of the field's collection
+ */
+record NamedState(Field field, String type, boolean isNested) {
+  private static final Pattern SYNCHRONIZED =
+      Pattern.compile(
+          "Synchronized(RandomAccess)?(?=(Sorted|Navigable)?(Collection|List|Set|Map)$)");
+
+  /** Whether the state is a synchronised wrapper, whose lock protects calls but not iteration. */
+  boolean isSynchronized() {
+    return SYNCHRONIZED.matcher(type).lookingAt();
+  }
+
+  /** Identifies a collection that {@code field} holds directly. */
+  static NamedState in(Field field, Object collection) {
+    return new NamedState(field, ThreadSafety.typeName(collection), false);
+  }
+
+  /** Identifies a collection that is nested in this collection. */
+  NamedState element(Object collection) {
+    return new NamedState(field, ThreadSafety.typeName(collection), true);
+  }
+
+  /** Returns the state's name, type and source location, phrased as the subject of a sentence. */
+  String description() {
+    String name = (field.isStatic() ? "the static field `" : "`") + field.name() + "`";
+    String location = " (" + field.location() + ")";
+    return isNested
+        ? typeWithArticle("A") + " in " + name + location
+        : name + ", " + typeWithArticle("a") + location + ",";
+  }
+
+  private String typeWithArticle(String article) {
+    String name =
+        isSynchronized() ? SYNCHRONIZED.matcher(type).replaceFirst("synchronized ") : type;
+    return article + ("aeiouAEIOU".indexOf(name.charAt(0)) < 0 ? " " : "n ") + name;
+  }
+}

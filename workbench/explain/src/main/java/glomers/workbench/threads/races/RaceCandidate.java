@@ -1,0 +1,164 @@
+package glomers.workbench.threads.races;
+
+import glomers.workbench.finding.Phrases;
+import glomers.workbench.finding.SourceLocation;
+import glomers.workbench.instrumentation.Site;
+import glomers.workbench.program.SourceLines;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.locks.ReentrantReadWriteLock.ReadLock;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Two accesses that race on the same state. At least one is a write, and neither happens before the
+ * other. Immutable.
+ *
+ * @param write the access that writes the state; if both write, the one with the lower line number
+ * @param sharing the kind of caller that causes the race, such as timers. If several kinds cause
+ *     races on the same field, this is the kind declared first in {@link Sharing}
+ * @param sites the locations of all racing accesses to the field
+ */
+record RaceCandidate(
+    NamedState state,
+    RecordedAccess write,
+    RecordedAccess other,
+    Sharing sharing,
+    SortedSet<SourceLocation> sites) {
+  private static final Comparator<SourceLocation> BY_LINE =
+      Comparator.comparing(SourceLocation::file).thenComparing(SourceLocation::line);
+
+  static RaceCandidate of(NamedState state, RecordedAccess first, RecordedAccess second) {
+    boolean isFirstTheWrite =
+        first.writes() && (!second.writes() || first.location().line() <= second.location().line());
+    Sharing sharing =
+        first.thread().sharing.compareTo(second.thread().sharing) > 0
+            ? first.thread().sharing
+            : second.thread().sharing;
+    SortedSet<SourceLocation> sites = new TreeSet<>(BY_LINE);
+    sites.add(first.location());
+    sites.add(second.location());
+    return new RaceCandidate(
+        state, isFirstTheWrite ? first : second, isFirstTheWrite ? second : first, sharing, sites);
+  }
+
+  /**
+   * Merges two candidates for the same field, keeping the pair of accesses that is easier to
+   * understand. The result has all their sites, and the lesser of their {@link Sharing} values.
+   */
+  RaceCandidate merge(RaceCandidate later) {
+    RaceCandidate clearer = later.clarity() > clarity() ? later : this;
+    Sharing earliest = sharing.compareTo(later.sharing) <= 0 ? sharing : later.sharing;
+    SortedSet<SourceLocation> all = sites;
+    if (!sites.containsAll(later.sites)) {
+      all = new TreeSet<>(sites);
+      all.addAll(later.sites);
+    }
+    return new RaceCandidate(clearer.state, clearer.write, clearer.other, earliest, all);
+  }
+
+  /** Scores how clearly this pair of accesses shows the race to the user. Higher is clearer. */
+  private int clarity() {
+    return (write.site().field() != null ? 8 : state.isNested() ? 0 : 4)
+        + (other.site().call().iterates() ? 2 : 0)
+        + (other.site().method().equals(write.site().method()) ? 0 : 1);
+  }
+
+  /** Describes the race for the user, without a final full stop. */
+  String text() {
+    String verb =
+        other.writes() ? "change" : other.site().call().iterates() ? "iterate over" : "read";
+    boolean same = other.location().equals(write.location());
+    return "%s is changed by %s (%s) while %s may %s it, and no lock prevents this%s"
+        .formatted(
+            state.description(),
+            describeMethod(write.site()),
+            shortLocation(write.location()),
+            same
+                ? "another thread"
+                : "%s (%s)"
+                    .formatted(describeMethod(other.site()), shortLocation(other.location())),
+            verb,
+            differentLocksNote() + otherAccessesNote());
+  }
+
+  /** Returns where the two threads take their locks; empty unless these locks differ. */
+  private List<SourceLocation> differentLocks() {
+    return write.hasLocksDisjointFrom(other)
+        ? Stream.of(write, other).map(it -> it.locks().get(0).site().location()).distinct().toList()
+        : List.of();
+  }
+
+  private String differentLocksNote() {
+    List<String> at = differentLocks().stream().map(this::shortLocation).toList();
+    return switch (at.size()) {
+      case 0 ->
+          write.locks().stream().anyMatch(it -> it.lock() instanceof ReadLock)
+              ? ". A read lock admits several threads at once, so a change needs the write lock"
+              : "";
+      case 1 -> ". Each thread takes a different lock at " + at.get(0);
+      default -> ". The threads take different locks, at " + String.join(" and ", at);
+    };
+  }
+
+  private List<SourceLocation> accesses() {
+    return List.of(write.location(), other.location());
+  }
+
+  /** Returns the field's other racing accesses, so that the user can fix them all at once. */
+  private Stream<SourceLocation> otherAccesses() {
+    return sites.stream().filter(site -> !state.isSynchronized() && !accesses().contains(site));
+  }
+
+  private String otherAccessesNote() {
+    List<SourceLocation> all = otherAccesses().toList();
+    String where =
+        all.size() > 1 && all.stream().allMatch(this::isInFieldsFile)
+            ? "lines " + Phrases.some(all.stream().map(SourceLocation::line).toList(), all.size())
+            : all.stream().map(this::shortLocation).collect(Collectors.joining(", "));
+    return all.isEmpty() ? "" : ". The same problem occurs at " + where;
+  }
+
+  /**
+   * Describes the race. If both accesses hold a lock that was kept, the second could never happen.
+   */
+  Race toRace(SourceLines source, LogicalThreads threads) {
+    List<SourceLocation> kept =
+        Stream.concat(write.locks().stream(), other.locks().stream())
+            .filter(it -> write.holds(it) && other.holds(it) && threads.wasKept(it))
+            .map(it -> it.site().location())
+            .limit(1)
+            .toList();
+    if (!kept.isEmpty()) {
+      String text = "a thread finishes without releasing the lock taken at " + kept.get(0);
+      return new Race(sharing, text, kept, kept, source.quote(kept), true);
+    }
+    Set<SourceLocation> named = new LinkedHashSet<>(List.of(state.field().location()));
+    named.addAll(accesses());
+    named.addAll(differentLocks());
+    otherAccesses().forEach(named::add);
+    named.removeIf(location -> !location.isKnown());
+    return new Race(
+        sharing, text(), List.copyOf(named), accesses(), source.quote(accesses()), false);
+  }
+
+  /**
+   * Describes the method that contains a racing access. An access in {@code start} is attributed to
+   * a lambda there, because {@code start} itself finishes before any other task runs.
+   */
+  private static String describeMethod(Site site) {
+    return (site.method().equals("start") ? "a lambda in " : "") + "`" + site.method() + "`";
+  }
+
+  private String shortLocation(SourceLocation site) {
+    return (isInFieldsFile(site) ? "line " : site.file() + ":") + site.line();
+  }
+
+  private boolean isInFieldsFile(SourceLocation site) {
+    return state.field().location().file().equals(site.file());
+  }
+}
