@@ -48,6 +48,10 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <groupId>us.bpsm</groupId>
+      <artifactId>edn-java</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.fressian</groupId>
       <artifactId>fressian</artifactId>
     </dependency>

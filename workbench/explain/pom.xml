@@ -28,10 +28,6 @@
       <artifactId>workbench-engine</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.fressian</groupId>
-      <artifactId>fressian</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>d3</artifactId>
       <version>${d3.version}</version>

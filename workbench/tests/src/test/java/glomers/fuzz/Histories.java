@@ -3,14 +3,14 @@ package glomers.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.protocol.MalformedMessageException;
+import glomers.workbench.analyze.history.HistoryReader;
+import glomers.workbench.analyze.history.MalformedHistoryException;
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Reasons;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.History;
-import glomers.workbench.history.HistoryReader;
 import glomers.workbench.history.HistoryWriter;
-import glomers.workbench.history.MalformedHistoryException;
 import glomers.workbench.history.Operation;
 import glomers.workbench.message.Packet;
 import glomers.workbench.report.EdnPrinter;

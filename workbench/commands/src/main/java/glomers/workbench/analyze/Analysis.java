@@ -1,14 +1,13 @@
 package glomers.workbench.analyze;
 
+import glomers.workbench.analyze.history.HistoryReader;
+import glomers.workbench.analyze.history.MalformedHistoryException;
+import glomers.workbench.analyze.maelstrom.MaelstromStore;
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.history.HistoryReader;
-import glomers.workbench.history.MalformedHistoryException;
 import glomers.workbench.history.Operation;
-import glomers.workbench.maelstrom.MaelstromStore;
-import glomers.workbench.page.HistoryPage;
 import glomers.workbench.page.Opening;
 import glomers.workbench.page.RunPage;
 import glomers.workbench.program.RepeatCommand;
@@ -18,7 +17,6 @@ import glomers.workbench.report.ResultRows;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.Row;
 import glomers.workbench.report.Store;
-import glomers.workbench.report.StoredResults;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.runner.Output;

@@ -1,5 +1,9 @@
 package glomers.workbench.analyze;
 
+import glomers.workbench.analyze.history.HistoryReader;
+import glomers.workbench.analyze.maelstrom.MaelstromStore;
+import glomers.workbench.analyze.maelstrom.RecordingConverter;
+import glomers.workbench.analyze.maelstrom.UnknownFaults;
 import glomers.workbench.checker.Anomalies;
 import glomers.workbench.checker.CheckResult;
 import glomers.workbench.checker.Reasons;
@@ -9,12 +13,7 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.FindingKind.Trait;
 import glomers.workbench.finding.Findings;
 import glomers.workbench.history.Failures;
-import glomers.workbench.history.HistoryReader;
 import glomers.workbench.history.Operation;
-import glomers.workbench.maelstrom.MaelstromStore;
-import glomers.workbench.maelstrom.RecordingConverter;
-import glomers.workbench.maelstrom.UnknownFaults;
-import glomers.workbench.report.StoredResults;
 import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.text.FileError;

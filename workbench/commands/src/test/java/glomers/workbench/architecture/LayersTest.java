@@ -47,7 +47,7 @@ class LayersTest {
           List.of("threads.races"),
           List.of("threads.interleaving"),
           List.of("values"),
-          List.of("maelstrom", "shrink"),
+          List.of("shrink"),
           List.of("trace"),
           List.of("game"),
           List.of("report"),
@@ -59,7 +59,9 @@ class LayersTest {
           List.of("bench"),
           List.of("runner"),
           List.of("play"),
-          List.of("simulate", "compare", "analyze"),
+          List.of("simulate", "compare", "analyze.history"),
+          List.of("analyze.maelstrom"),
+          List.of("analyze"),
           List.of("cli"));
 
   private static final String ROOT = "glomers.workbench";
