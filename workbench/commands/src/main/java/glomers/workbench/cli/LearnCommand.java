@@ -15,7 +15,6 @@ import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.project.NewProject;
 import glomers.workbench.report.Results;
-import glomers.workbench.runner.ClimbingProgram;
 import glomers.workbench.runner.NamedProgram;
 import glomers.workbench.runner.NamedProgram.Executable;
 import glomers.workbench.runner.ProgramWord;

@@ -2,7 +2,6 @@ package glomers.workbench.play;
 
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.ExplorationResult;
-import glomers.workbench.report.ExplorationText;
 import glomers.workbench.report.Row;
 import glomers.workbench.runner.UserException;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package glomers.workbench.report;
+package glomers.workbench.play;
 
 import static glomers.workbench.finding.Phrases.count;
 
@@ -8,6 +8,7 @@ import glomers.workbench.game.Exploration;
 import glomers.workbench.game.ExplorationResult;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.report.Row;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

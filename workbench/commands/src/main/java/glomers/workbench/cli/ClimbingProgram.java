@@ -1,4 +1,4 @@
-package glomers.workbench.runner;
+package glomers.workbench.cli;
 
 import glomers.workbench.learn.FixedSource;
 import glomers.workbench.learn.ProgramSubject;
@@ -12,10 +12,14 @@ import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.BuildCommand;
 import glomers.workbench.run.Timeouts;
+import glomers.workbench.runner.NamedProgram;
 import glomers.workbench.runner.NamedProgram.Executable;
 import glomers.workbench.runner.NamedProgram.Ours;
 import glomers.workbench.runner.NamedProgram.Project;
 import glomers.workbench.runner.NamedProgram.Use;
+import glomers.workbench.runner.Programs;
+import glomers.workbench.runner.StoreDirectory;
+import glomers.workbench.runner.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
