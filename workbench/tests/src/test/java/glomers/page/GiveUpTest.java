@@ -2,8 +2,8 @@ package glomers.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.console.Programs;
 import glomers.workbench.play.PlayServer;
-import glomers.workbench.runner.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

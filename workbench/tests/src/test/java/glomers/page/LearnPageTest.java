@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.CommandRun;
 import glomers.acceptance.Executables;
-import glomers.workbench.runner.Programs;
+import glomers.workbench.console.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package glomers.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.ProgramWord;
+import glomers.workbench.console.Programs;
 import glomers.workbench.game.Rules;
 import glomers.workbench.play.Opponent;
 import glomers.workbench.play.PlayServer;
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.ProgramWord;
-import glomers.workbench.runner.Programs;
 import glomers.workbench.scenario.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package glomers.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.CommandRun;
-import glomers.workbench.runner.Programs;
+import glomers.workbench.console.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package glomers.play;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.console.ProgramWord;
+import glomers.workbench.console.Programs;
 import glomers.workbench.game.Rules;
 import glomers.workbench.play.Opponent;
 import glomers.workbench.play.PlayServer;
-import glomers.workbench.runner.ProgramWord;
-import glomers.workbench.runner.Programs;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package glomers.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.CommandRun;
+import glomers.workbench.console.Programs;
 import glomers.workbench.play.PlayServer;
 import glomers.workbench.play.Puzzle;
-import glomers.workbench.runner.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

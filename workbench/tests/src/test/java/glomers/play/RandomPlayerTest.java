@@ -2,6 +2,9 @@ package glomers.play;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.ProgramWord;
+import glomers.workbench.console.Programs;
 import glomers.workbench.game.Game;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Position;
@@ -9,9 +12,6 @@ import glomers.workbench.game.Position.Result;
 import glomers.workbench.game.Rules;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.ProgramWord;
-import glomers.workbench.runner.Programs;
 import glomers.workbench.scenario.Challenge;
 import java.util.ArrayList;
 import java.util.List;

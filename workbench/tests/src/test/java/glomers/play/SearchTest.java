@@ -3,8 +3,8 @@ package glomers.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.CommandRun;
+import glomers.workbench.console.Programs;
 import glomers.workbench.program.OurProgram;
-import glomers.workbench.runner.Programs;
 import glomers.workbench.scenario.Challenge;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.acceptance.CommandRun;
-import glomers.workbench.runner.Programs;
+import glomers.workbench.console.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

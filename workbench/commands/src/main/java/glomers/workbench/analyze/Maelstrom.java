@@ -1,10 +1,10 @@
 package glomers.workbench.analyze;
 
+import glomers.workbench.console.Output;
+import glomers.workbench.console.StoreDirectory;
+import glomers.workbench.console.UserException;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.NodeArchive;
-import glomers.workbench.runner.Output;
-import glomers.workbench.runner.StoreDirectory;
-import glomers.workbench.runner.UserException;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Settings;
 import glomers.workbench.text.Printable;

@@ -1,8 +1,8 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.analyze.Analysis;
-import glomers.workbench.runner.UsageException;
-import glomers.workbench.runner.UserException;
+import glomers.workbench.console.UsageException;
+import glomers.workbench.console.UserException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;

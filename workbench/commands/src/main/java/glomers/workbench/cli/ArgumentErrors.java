@@ -1,6 +1,6 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.runner.ProgramWord;
+import glomers.workbench.console.ProgramWord;
 import glomers.workbench.scenario.Format;
 import glomers.workbench.scenario.Setting;
 import glomers.workbench.scenario.Settings;

@@ -1,6 +1,6 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.runner.UsageException;
+import glomers.workbench.console.UsageException;
 import picocli.CommandLine.Option;
 
 /** The {@code --brief} flag, which shortens results so that programs are easy to compare. */

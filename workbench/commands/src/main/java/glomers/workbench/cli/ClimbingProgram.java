@@ -1,5 +1,13 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.NamedProgram.Executable;
+import glomers.workbench.console.NamedProgram.Ours;
+import glomers.workbench.console.NamedProgram.Project;
+import glomers.workbench.console.NamedProgram.Use;
+import glomers.workbench.console.Programs;
+import glomers.workbench.console.StoreDirectory;
+import glomers.workbench.console.UserException;
 import glomers.workbench.learn.FixedSource;
 import glomers.workbench.learn.ProgramSubject;
 import glomers.workbench.learn.ProjectSource;
@@ -12,14 +20,6 @@ import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.BuildCommand;
 import glomers.workbench.run.Timeouts;
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.NamedProgram.Executable;
-import glomers.workbench.runner.NamedProgram.Ours;
-import glomers.workbench.runner.NamedProgram.Project;
-import glomers.workbench.runner.NamedProgram.Use;
-import glomers.workbench.runner.Programs;
-import glomers.workbench.runner.StoreDirectory;
-import glomers.workbench.runner.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

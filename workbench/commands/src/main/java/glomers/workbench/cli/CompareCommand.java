@@ -1,13 +1,13 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.compare.Comparison;
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.NamedProgram.Executable;
-import glomers.workbench.runner.NamedProgram.Ours;
-import glomers.workbench.runner.NotSimulatedException;
-import glomers.workbench.runner.PartNames;
-import glomers.workbench.runner.ScenarioArguments;
-import glomers.workbench.runner.UsageException;
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.NamedProgram.Executable;
+import glomers.workbench.console.NamedProgram.Ours;
+import glomers.workbench.console.NotSimulatedException;
+import glomers.workbench.console.PartNames;
+import glomers.workbench.console.ScenarioArguments;
+import glomers.workbench.console.UsageException;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;

@@ -1,8 +1,8 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.console.PartNames;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.program.OurProgram;
-import glomers.workbench.runner.PartNames;
 import glomers.workbench.scenario.Challenge;
 import java.util.Iterator;
 

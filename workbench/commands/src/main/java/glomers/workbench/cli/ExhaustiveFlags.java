@@ -1,11 +1,11 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.console.Programs;
+import glomers.workbench.console.UsageException;
 import glomers.workbench.game.Bound;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.Rules;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.runner.Programs;
-import glomers.workbench.runner.UsageException;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;

@@ -1,14 +1,14 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.console.StopSignal;
+import glomers.workbench.console.Terminal;
+import glomers.workbench.console.UsageException;
+import glomers.workbench.console.UserException;
 import glomers.workbench.guard.StandardStreams;
 import glomers.workbench.loop.HeapWatch;
 import glomers.workbench.machine.Daemon;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.run.SeedOutOfMemoryError;
-import glomers.workbench.runner.StopSignal;
-import glomers.workbench.runner.Terminal;
-import glomers.workbench.runner.UsageException;
-import glomers.workbench.runner.UserException;
 import glomers.workbench.text.Printable;
 import java.io.OutputStream;
 import java.io.PrintStream;

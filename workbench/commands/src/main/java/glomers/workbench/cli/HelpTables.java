@@ -1,8 +1,8 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.console.PartNames;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.report.ScenarioText;
-import glomers.workbench.runner.PartNames;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.runner.LiveLogs;
+import glomers.workbench.console.LiveLogs;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;

@@ -1,12 +1,12 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.analyze.Maelstrom;
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.NamedProgram.Use;
+import glomers.workbench.console.UsageException;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.NodeArchive;
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.NamedProgram.Use;
-import glomers.workbench.runner.UsageException;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Settings;

@@ -2,11 +2,11 @@ package glomers.workbench.cli;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import glomers.workbench.console.Programs;
+import glomers.workbench.console.UsageException;
+import glomers.workbench.console.UserException;
+import glomers.workbench.console.WebBrowser;
 import glomers.workbench.learn.watch.Chapter;
-import glomers.workbench.runner.Programs;
-import glomers.workbench.runner.UsageException;
-import glomers.workbench.runner.UserException;
-import glomers.workbench.runner.WebBrowser;
 import glomers.workbench.scenario.Challenge;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,15 +1,15 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.console.PartNames;
+import glomers.workbench.console.ProgramWord;
+import glomers.workbench.console.Programs;
+import glomers.workbench.console.UsageException;
+import glomers.workbench.console.UserException;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.project.NewProject;
-import glomers.workbench.runner.PartNames;
-import glomers.workbench.runner.ProgramWord;
-import glomers.workbench.runner.Programs;
-import glomers.workbench.runner.UsageException;
-import glomers.workbench.runner.UserException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.UsageException;
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.UsageException;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;

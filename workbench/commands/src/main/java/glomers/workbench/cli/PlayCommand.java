@@ -1,14 +1,14 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.ProgramWord;
+import glomers.workbench.console.UsageException;
+import glomers.workbench.console.UserException;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Rules;
 import glomers.workbench.play.GameText;
 import glomers.workbench.play.Opponent;
 import glomers.workbench.play.Puzzle;
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.ProgramWord;
-import glomers.workbench.runner.UsageException;
-import glomers.workbench.runner.UserException;
 import glomers.workbench.scenario.Topology;
 import java.util.List;
 import java.util.Objects;

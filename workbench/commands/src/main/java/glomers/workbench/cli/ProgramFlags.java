@@ -1,8 +1,8 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.ProgramWord;
-import glomers.workbench.runner.UsageException;
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.ProgramWord;
+import glomers.workbench.console.UsageException;
 import glomers.workbench.scenario.Challenge;
 import java.nio.file.Path;
 import java.util.ArrayList;

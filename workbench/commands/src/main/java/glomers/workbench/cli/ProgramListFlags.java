@@ -1,9 +1,9 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.NamedProgram.Executable;
-import glomers.workbench.runner.NamedProgram.Project;
-import glomers.workbench.runner.ProgramWord;
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.NamedProgram.Executable;
+import glomers.workbench.console.NamedProgram.Project;
+import glomers.workbench.console.ProgramWord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;

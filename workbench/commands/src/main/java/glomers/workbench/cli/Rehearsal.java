@@ -1,6 +1,6 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.runner.Programs;
+import glomers.workbench.console.Programs;
 import java.io.OutputStream;
 import java.nio.file.Path;
 

@@ -1,8 +1,8 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.compare.Comparison;
-import glomers.workbench.runner.ScenarioArguments;
-import glomers.workbench.runner.UsageException;
+import glomers.workbench.console.ScenarioArguments;
+import glomers.workbench.console.UsageException;
 import glomers.workbench.scenario.file.MalformedScenarioException;
 import glomers.workbench.scenario.file.ScenarioFile;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.UsageException;
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.UsageException;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Format;
 import glomers.workbench.scenario.Scenario;

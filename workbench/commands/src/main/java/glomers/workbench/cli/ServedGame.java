@@ -2,12 +2,12 @@ package glomers.workbench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import glomers.workbench.console.StopSignal;
+import glomers.workbench.console.UserException;
+import glomers.workbench.console.WebBrowser;
 import glomers.workbench.game.Move;
 import glomers.workbench.play.Opponent;
 import glomers.workbench.play.PlayServer;
-import glomers.workbench.runner.StopSignal;
-import glomers.workbench.runner.UserException;
-import glomers.workbench.runner.WebBrowser;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.List;

@@ -1,6 +1,6 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.runner.UsageException;
+import glomers.workbench.console.UsageException;
 import picocli.CommandLine.Option;
 
 /** The flag that searches for the smallest scenario that still fails. */

@@ -1,8 +1,8 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.runner.Output;
-import glomers.workbench.runner.StoreDirectory;
-import glomers.workbench.runner.UsageException;
+import glomers.workbench.console.Output;
+import glomers.workbench.console.StoreDirectory;
+import glomers.workbench.console.UsageException;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;

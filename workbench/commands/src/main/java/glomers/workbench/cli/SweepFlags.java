@@ -1,6 +1,6 @@
 package glomers.workbench.cli;
 
-import glomers.workbench.runner.UsageException;
+import glomers.workbench.console.UsageException;
 import glomers.workbench.scenario.SeedRange;
 import glomers.workbench.scenario.Settings;
 import java.util.Optional;

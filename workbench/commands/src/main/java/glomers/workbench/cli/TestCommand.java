@@ -1,11 +1,11 @@
 package glomers.workbench.cli;
 
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.NamedProgram.Use;
+import glomers.workbench.console.Output;
+import glomers.workbench.console.ProcessTest;
+import glomers.workbench.console.UsageException;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.NamedProgram.Use;
-import glomers.workbench.runner.Output;
-import glomers.workbench.runner.ProcessTest;
-import glomers.workbench.runner.UsageException;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.file.ScenarioFile;
 import java.util.List;

@@ -1,9 +1,9 @@
 package glomers.workbench.compare;
 
 import glomers.workbench.compare.ComparisonRuns.Entry;
-import glomers.workbench.runner.Output;
-import glomers.workbench.runner.StopSignal;
-import glomers.workbench.runner.UserException;
+import glomers.workbench.console.Output;
+import glomers.workbench.console.StopSignal;
+import glomers.workbench.console.UserException;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Fault;
 import glomers.workbench.scenario.FaultKind;

@@ -2,12 +2,12 @@ package glomers.workbench.compare;
 
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.compare.ComparisonTable.Row;
+import glomers.workbench.console.Paint;
 import glomers.workbench.report.CostTable;
 import glomers.workbench.report.ResultRows;
 import glomers.workbench.report.RunFigures;
 import glomers.workbench.report.ScenarioText;
 import glomers.workbench.run.Outcome;
-import glomers.workbench.runner.Paint;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.Columns;

@@ -1,13 +1,13 @@
 package glomers.workbench.compare;
 
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.NamedProgram.Ours;
+import glomers.workbench.console.NamedProgram.Use;
+import glomers.workbench.console.ProgramWord;
+import glomers.workbench.console.Programs;
+import glomers.workbench.console.UserException;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.NamedProgram.Ours;
-import glomers.workbench.runner.NamedProgram.Use;
-import glomers.workbench.runner.ProgramWord;
-import glomers.workbench.runner.Programs;
-import glomers.workbench.runner.UserException;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import java.util.ArrayList;

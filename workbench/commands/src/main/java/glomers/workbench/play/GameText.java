@@ -1,12 +1,12 @@
 package glomers.workbench.play;
 
+import glomers.workbench.console.UserException;
 import glomers.workbench.game.Cause;
 import glomers.workbench.game.Game;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Position;
 import glomers.workbench.game.Position.Result;
 import glomers.workbench.game.Rules;
-import glomers.workbench.runner.UserException;
 import glomers.workbench.text.Lines;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,9 @@
 package glomers.workbench.play;
 
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.NotSimulatedException;
+import glomers.workbench.console.Programs;
+import glomers.workbench.console.UserException;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.Game;
 import glomers.workbench.game.Move;
@@ -11,10 +15,6 @@ import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SourceFile;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.NotSimulatedException;
-import glomers.workbench.runner.Programs;
-import glomers.workbench.runner.UserException;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.trace.LineWatcher;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import glomers.workbench.runner.UserException;
+import glomers.workbench.console.UserException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

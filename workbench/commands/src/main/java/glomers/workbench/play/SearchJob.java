@@ -1,9 +1,9 @@
 package glomers.workbench.play;
 
+import glomers.workbench.console.UserException;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.ExplorationResult;
 import glomers.workbench.report.Row;
-import glomers.workbench.runner.UserException;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;

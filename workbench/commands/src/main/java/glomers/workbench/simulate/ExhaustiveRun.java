@@ -1,5 +1,10 @@
 package glomers.workbench.simulate;
 
+import glomers.workbench.console.Output;
+import glomers.workbench.console.Paint;
+import glomers.workbench.console.Programs;
+import glomers.workbench.console.ProgressLine;
+import glomers.workbench.console.UsageException;
 import glomers.workbench.game.Cause;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.ExplorationResult;
@@ -13,11 +18,6 @@ import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.Row;
-import glomers.workbench.runner.Output;
-import glomers.workbench.runner.Paint;
-import glomers.workbench.runner.Programs;
-import glomers.workbench.runner.ProgressLine;
-import glomers.workbench.runner.UsageException;
 import glomers.workbench.text.Lines;
 import glomers.workbench.trace.LineWatcher;
 import java.util.ArrayList;

@@ -1,17 +1,17 @@
 package glomers.workbench.simulate;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.console.Output;
+import glomers.workbench.console.ScenarioArguments;
+import glomers.workbench.console.StopSignal;
+import glomers.workbench.console.StoredRun;
+import glomers.workbench.console.SweepRunner;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.Row;
 import glomers.workbench.report.Store;
 import glomers.workbench.report.SweepSummary;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.Simulation;
-import glomers.workbench.runner.Output;
-import glomers.workbench.runner.ScenarioArguments;
-import glomers.workbench.runner.StopSignal;
-import glomers.workbench.runner.StoredRun;
-import glomers.workbench.runner.SweepRunner;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
 import java.io.IOException;

@@ -1,6 +1,12 @@
 package glomers.workbench.simulate;
 
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.NamedProgram.Use;
+import glomers.workbench.console.Output;
+import glomers.workbench.console.OwnProgram;
+import glomers.workbench.console.Programs;
+import glomers.workbench.console.UserException;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.learn.steps.ThreadFindings;
 import glomers.workbench.program.LoadedProgram;
@@ -8,12 +14,6 @@ import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.VerdictText;
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.NamedProgram.Use;
-import glomers.workbench.runner.Output;
-import glomers.workbench.runner.OwnProgram;
-import glomers.workbench.runner.Programs;
-import glomers.workbench.runner.UserException;
 import glomers.workbench.text.Line;
 import glomers.workbench.text.Lines;
 import glomers.workbench.threads.interleaving.Interleaving;

@@ -57,7 +57,7 @@ class LayersTest {
           List.of("learn"),
           List.of("learn.watch"),
           List.of("bench"),
-          List.of("runner"),
+          List.of("console"),
           List.of("play"),
           List.of("simulate", "compare", "analyze.history"),
           List.of("analyze.maelstrom"),

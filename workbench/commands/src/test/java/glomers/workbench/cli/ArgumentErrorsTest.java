@@ -2,10 +2,10 @@ package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.console.PartNames;
+import glomers.workbench.console.StopSignal;
+import glomers.workbench.console.UserException;
 import glomers.workbench.program.OurProgram;
-import glomers.workbench.runner.PartNames;
-import glomers.workbench.runner.StopSignal;
-import glomers.workbench.runner.UserException;
 import glomers.workbench.scenario.Fault;
 import java.nio.file.Files;
 import java.nio.file.Path;

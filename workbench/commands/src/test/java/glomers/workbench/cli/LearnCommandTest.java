@@ -2,9 +2,9 @@ package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.console.StopSignal;
 import glomers.workbench.correct.Scripts;
 import glomers.workbench.learn.watch.Afterwards;
-import glomers.workbench.runner.StopSignal;
 import glomers.workbench.scenario.Challenge;
 import java.io.BufferedReader;
 import java.io.PrintStream;

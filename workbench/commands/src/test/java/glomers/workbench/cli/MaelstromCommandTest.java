@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.analyze.Maelstrom;
-import glomers.workbench.runner.UserException;
+import glomers.workbench.console.UserException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

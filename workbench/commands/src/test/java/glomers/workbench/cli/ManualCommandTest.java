@@ -2,8 +2,8 @@ package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.runner.UserException;
-import glomers.workbench.runner.WebBrowser;
+import glomers.workbench.console.UserException;
+import glomers.workbench.console.WebBrowser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

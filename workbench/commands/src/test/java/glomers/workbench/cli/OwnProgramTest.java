@@ -3,9 +3,9 @@ package glomers.workbench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.console.UserException;
 import glomers.workbench.program.Source;
 import glomers.workbench.program.executable.ProjectFiles;
-import glomers.workbench.runner.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package glomers.workbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.console.Paint;
 import glomers.workbench.run.TargetsResult;
-import glomers.workbench.runner.Paint;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

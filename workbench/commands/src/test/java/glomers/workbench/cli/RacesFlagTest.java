@@ -3,7 +3,7 @@ package glomers.workbench.cli;
 import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.runner.UserException;
+import glomers.workbench.console.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.runner.StopSignal;
+import glomers.workbench.console.StopSignal;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package glomers.workbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import glomers.workbench.runner.WebBrowser;
+import glomers.workbench.console.WebBrowser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

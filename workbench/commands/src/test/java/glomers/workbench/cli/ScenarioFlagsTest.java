@@ -3,7 +3,7 @@ package glomers.workbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import glomers.workbench.runner.UsageException;
+import glomers.workbench.console.UsageException;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Fault;
 import glomers.workbench.scenario.FaultKind;

@@ -3,10 +3,10 @@ package glomers.workbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import glomers.workbench.console.StopSignal;
 import glomers.workbench.faulty.FaultyNode;
 import glomers.workbench.guard.StandardStreams;
 import glomers.workbench.machine.Ended;
-import glomers.workbench.runner.StopSignal;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

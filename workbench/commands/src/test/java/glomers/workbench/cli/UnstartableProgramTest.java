@@ -2,8 +2,8 @@ package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.console.UserException;
 import glomers.workbench.correct.Scripts;
-import glomers.workbench.runner.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

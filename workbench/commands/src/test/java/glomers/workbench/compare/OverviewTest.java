@@ -3,13 +3,13 @@ package glomers.workbench.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.compare.ComparisonTable.Row;
+import glomers.workbench.console.Paint;
 import glomers.workbench.journal.RetransmissionCounter.Counts;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.report.CostTable;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.RelayNode;
 import glomers.workbench.run.Simulation;
-import glomers.workbench.runner.Paint;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.nio.file.Path;

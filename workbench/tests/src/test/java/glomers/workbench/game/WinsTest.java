@@ -2,6 +2,9 @@ package glomers.workbench.game;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.console.NamedProgram;
+import glomers.workbench.console.ProgramWord;
+import glomers.workbench.console.Programs;
 import glomers.workbench.game.Position.Arrow;
 import glomers.workbench.game.Position.Mark;
 import glomers.workbench.game.Position.Result;
@@ -9,9 +12,6 @@ import glomers.workbench.game.Position.Row;
 import glomers.workbench.game.Trial.Played;
 import glomers.workbench.play.Puzzle;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.runner.NamedProgram;
-import glomers.workbench.runner.ProgramWord;
-import glomers.workbench.runner.Programs;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,6 +1,7 @@
-package glomers.workbench.runner;
+package glomers.workbench.console;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.console.NamedProgram.Use;
 import glomers.workbench.guard.TrialStart;
 import glomers.workbench.program.EditedPart;
 import glomers.workbench.program.JavaProject;
@@ -8,7 +9,6 @@ import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.ProgramFile;
-import glomers.workbench.runner.NamedProgram.Use;
 import glomers.workbench.scenario.Challenge;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
-package glomers.workbench.runner;
+package glomers.workbench.console;
 
+import glomers.workbench.console.NamedProgram.Executable;
+import glomers.workbench.console.NamedProgram.Ours;
+import glomers.workbench.console.NamedProgram.Project;
 import glomers.workbench.program.OurProgram;
-import glomers.workbench.runner.NamedProgram.Executable;
-import glomers.workbench.runner.NamedProgram.Ours;
-import glomers.workbench.runner.NamedProgram.Project;
 import glomers.workbench.scenario.Challenge;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,7 @@
-package glomers.workbench.runner;
+package glomers.workbench.console;
 
+import glomers.workbench.console.NamedProgram.Ours;
+import glomers.workbench.console.NamedProgram.Use;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.ProgramCompiler;
@@ -8,8 +10,6 @@ import glomers.workbench.program.ProgramProcess;
 import glomers.workbench.program.RefusedSourceException;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.SystemUnderTest.FromSource;
-import glomers.workbench.runner.NamedProgram.Ours;
-import glomers.workbench.runner.NamedProgram.Use;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package glomers.workbench.runner;
+package glomers.workbench.console;
 
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;

@@ -1,4 +1,4 @@
-package glomers.workbench.runner;
+package glomers.workbench.console;
 
 /**
  * An error in a command's arguments. The user sees its message, and how to get the command's help.

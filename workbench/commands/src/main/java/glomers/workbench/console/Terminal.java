@@ -1,4 +1,4 @@
-package glomers.workbench.runner;
+package glomers.workbench.console;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

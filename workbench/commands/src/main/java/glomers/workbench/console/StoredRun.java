@@ -1,4 +1,4 @@
-package glomers.workbench.runner;
+package glomers.workbench.console;
 
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Finding;

@@ -1,4 +1,4 @@
-package glomers.workbench.runner;
+package glomers.workbench.console;
 
 import glomers.workbench.history.Operation;
 import glomers.workbench.report.Pictures;

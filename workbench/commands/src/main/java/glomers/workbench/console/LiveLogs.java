@@ -1,4 +1,4 @@
-package glomers.workbench.runner;
+package glomers.workbench.console;
 
 import glomers.workbench.cluster.process.LogFollower;
 import glomers.workbench.journal.Journal;
