@@ -27,8 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Manual {
   private static final List<Path> ASSETS =
       List.of(
-          Path.of("workbench/explain/src/main/resources/glomers/workbench/page/base.css"),
-          Path.of("workbench/explain/src/main/resources/glomers/workbench/page/page.css"),
+          Path.of("workbench/explain/src/main/resources/glomers/workbench/page/shared/base.css"),
+          Path.of("workbench/explain/src/main/resources/glomers/workbench/page/shared/page.css"),
           Path.of("workbench/dist/manual.css"),
           Path.of("workbench/dist/manual.js"));
   private static final Path OVERVIEW = Path.of("README.md");

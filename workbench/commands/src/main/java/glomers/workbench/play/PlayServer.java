@@ -169,7 +169,7 @@ public final class PlayServer implements AutoCloseable {
 
   private static Response file(String name) throws IOException {
     String type = name.matches("[a-z]+\\.[a-z]+") ? TYPES.get(name.split("\\.", -1)[1]) : null;
-    String path = SHARED.contains(name) ? "/glomers/workbench/page/" + name : name;
+    String path = SHARED.contains(name) ? "/glomers/workbench/page/shared/" + name : name;
     try (InputStream in = type == null ? null : PlayServer.class.getResourceAsStream(path)) {
       return in == null
           ? Response.error(404, "There is no such page.")

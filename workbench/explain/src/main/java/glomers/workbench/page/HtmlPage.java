@@ -51,8 +51,8 @@ public final class HtmlPage {
     out.write("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
     out.write("<link rel=\"icon\" href=\"data:,\">\n");
     out.write("<title>" + Markup.escape(title) + "</title>\n");
-    out.write(
-        "<style>\n" + resource("base.css") + resource("page.css") + "</style>\n</head>\n<body>\n");
+    out.write("<style>\n" + resource("shared/base.css") + resource("shared/page.css"));
+    out.write("</style>\n</head>\n<body>\n");
     out.write("<noscript>Enable JavaScript to view this page.</noscript>\n");
     out.write("<main id=\"page\"></main>\n");
     out.write("<script type=\"application/json\" id=\"data\">\n");
@@ -86,14 +86,14 @@ public final class HtmlPage {
     return JSON.writeValueAsString(Map.of("imports", urls));
   }
 
-  /** The names of the modules, from the file that lists them. */
+  /** The paths of the modules, from the file that lists them. */
   static List<String> modules() throws IOException {
     return resource("modules.txt").lines().filter(line -> !line.isBlank()).toList();
   }
 
   /** The name by which other modules import a module, such as {@code glomers/run}. */
   private static String name(String module) {
-    return "glomers/" + module.substring(0, module.length() - ".js".length());
+    return "glomers/" + module.substring(module.indexOf('/') + 1, module.lastIndexOf(".js"));
   }
 
   private static String d3() throws IOException {

@@ -36,10 +36,10 @@ class HtmlPageTest {
 
   @Test
   void every_script_is_listed_and_small_enough_to_read() throws Exception {
-    try (Stream<Path> files = Files.list(SOURCES)) {
+    try (Stream<Path> files = Files.walk(SOURCES)) {
       List<Path> modules = files.filter(file -> file.toString().endsWith(".js")).toList();
       assertThat(modules)
-          .extracting(file -> file.getFileName().toString())
+          .extracting(file -> SOURCES.relativize(file).toString())
           .containsExactlyInAnyOrderElementsOf(HtmlPage.modules());
       assertThat(modules)
           .allSatisfy(file -> assertThat(Files.readAllLines(file)).hasSizeLessThan(LONGEST_MODULE));
