@@ -1,90 +1,120 @@
 package glomers.compatibility;
 
-import static java.io.OutputStream.nullOutputStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.Executables;
 import glomers.workbench.cli.Glomers;
-import glomers.workbench.program.RepeatCommand;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.Pattern;
-import javax.tools.ToolProvider;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A project that an earlier {@code glomers new} made finds the jars of the workbook. */
+/**
+ * {@code new --update} migrates a project of each format. The samples lack the jars in {@code lib},
+ * which an update replaces.
+ */
 class StoredProjectIT {
-  private static final String HOME = Path.of("../..").toAbsolutePath().normalize().toString();
-  private static final Pattern JAR =
-      Pattern.compile("<systemPath>\\$\\{workbook}(.*)</systemPath>");
+  private static final String TEST = "src/test/java/broadcast/BroadcastNodeTest.java";
 
   @TempDir private Path directory;
 
-  @Test
-  void its_program_compiles_with_the_jars_of_its_pom_and_runs_by_its_script() throws Exception {
+  @BeforeEach
+  void copy_the_projects() throws Exception {
     Promises.copyFiles(directory);
-    Path project = directory.resolve("my-3b");
-    List<String> jars =
-        JAR.matcher(Files.readString(project.resolve("pom.xml")))
-            .results()
-            .map(jar -> HOME + jar.group(1))
-            .toList();
-    assertThat(jars).as(Promises.KEEP).hasSize(2).allMatch(jar -> Files.exists(Path.of(jar)));
-    String[] words = {
-      "-proc:none",
-      "-cp",
-      String.join(File.pathSeparator, jars),
-      "-d",
-      project.resolve("target/classes").toString(),
-      project.resolve("src/main/java/broadcast/BroadcastNode.java").toString()
-    };
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, words)).isZero();
-    Path script = project.resolve("node");
-    Files.writeString(
-        script, Files.readString(script).replace("@workbook@", RepeatCommand.quoted(HOME)));
-    Executables.make(script);
-    Process node =
-        new ProcessBuilder(script.toString())
-            .redirectInput(new File("/dev/null"))
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    assertThat(node.waitFor()).as(Promises.KEEP).isZero();
+    Files.createDirectories(directory.resolve("second-3b/lib/glomers"));
+    Files.createDirectories(directory.resolve("third-3b/lib/glomers"));
   }
 
   @Tag("slow")
-  @Test
-  void with_the_test_of_a_new_project_it_passes_a_solution() throws Exception {
-    Promises.copyFiles(directory);
-    Path project = directory.resolve("my-3b");
-    String solution =
-        Files.readString(
-            Path.of(HOME, "part-3b/src/main/java/glomers/part3b/MultiNodeBroadcast.java"));
+  @ParameterizedTest
+  @ValueSource(strings = {"my-3b", "second-3b", "third-3b"})
+  void after_an_update_maven_passes_a_solution_and_the_script_starts_it(String name)
+      throws Exception {
+    Path project = directory.resolve(name);
+    glomers("new", "3b", "solved", "--from", "3b");
+    Path source = Path.of("src/main/java/broadcast/BroadcastNode.java");
+    Files.createDirectories(project.resolve(source).getParent());
     Files.writeString(
-        project.resolve("src/main/java/broadcast/BroadcastNode.java"),
-        solution
-            .replace("glomers.part3b", "broadcast")
-            .replace("MultiNodeBroadcast", "BroadcastNode"));
-    assertThat(Glomers.run(directory, nullOutputStream(), nullOutputStream(), "new", "3b", "fresh"))
-        .isZero();
-    String test = "src/test/java/broadcast/BroadcastNodeTest.java";
-    Files.writeString(project.resolve(test), Files.readString(directory.resolve("fresh/" + test)));
-    Path log = directory.resolve("maven.log");
-    int status =
-        new ProcessBuilder("mvn", "-o", "-B", "-Dworkbook=" + HOME, "verify")
-            .directory(project.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start()
-            .waitFor();
-    assertThat(log)
-        .content(UTF_8)
+        project.resolve(source), Files.readString(directory.resolve("solved").resolve(source)));
+
+    assertThat(glomers("new", "--update", name)).doesNotContain("kept");
+
+    assertThat(
+            run(project, "env", "JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1", "mvn", "-B", "verify"))
         .as(Promises.KEEP)
         .contains("Tests run: 10, Failures: 0, Errors: 0");
-    assertThat(status).isZero();
+    Executables.make(project.resolve("node"));
+    run(project, "./node");
+  }
+
+  @Test
+  void unchanged_files_become_those_of_a_new_project_whatever_their_line_ends() throws Exception {
+    edit("my-3b/" + TEST, text -> text.replace("\n", "\r\n"));
+    glomers("new", "3b", "fresh");
+
+    assertThat(glomers("new", "--update", "my-3b").lines().skip(1))
+        .containsExactly("  replaced node", "  replaced " + TEST);
+
+    for (String file : new String[] {"node", TEST, ".mvn/maven.config", "lib/common.jar"}) {
+      assertThat(directory.resolve("my-3b/" + file))
+          .hasSameBinaryContentAs(directory.resolve("fresh/" + file));
+    }
+    String pom = Files.readString(directory.resolve("my-3b/pom.xml"));
+    assertThat(pom).doesNotContain("systemPath", "@workbook@");
+    assertThat(glomers("new", "--update", "my-3b")).as("a second update").hasLineCount(1);
+    assertThat(directory.resolve("my-3b/pom.xml")).content(UTF_8).isEqualTo(pom);
+  }
+
+  @Test
+  void changed_files_are_kept_and_named() throws Exception {
+    String script = edit("my-3b/node", text -> text.replace("-Xms32m", "-Xms64m"));
+    String test = edit("my-3b/" + TEST, text -> text.replace("(BroadcastNode.", "(Other."));
+    String own = "<repositories><repository><id>course</id></repository></repositories>";
+    edit(
+        "my-3b/pom.xml",
+        text -> text.replace("<build>", "<!-- <repositories> -->" + own + "<build>"));
+
+    assertThat(glomers("new", "--update", "my-3b"))
+        .contains("kept node,", "kept " + TEST + ",")
+        .doesNotContain("replaced");
+
+    assertThat(directory.resolve("my-3b/node")).content(UTF_8).isEqualTo(script);
+    assertThat(directory.resolve("my-3b/" + TEST)).content(UTF_8).isEqualTo(test);
+    assertThat(directory.resolve("my-3b/pom.xml"))
+        .content(UTF_8)
+        .containsOnlyOnce("</repositories>")
+        .containsSubsequence("<!-- <repositories> -->", "<id>lib</id>", "<id>course</id>");
+  }
+
+  private String edit(String file, UnaryOperator<String> change) throws Exception {
+    String text = change.apply(Files.readString(directory.resolve(file)));
+    Files.writeString(directory.resolve(file), text);
+    return text;
+  }
+
+  private String glomers(String... arguments) throws Exception {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    assertThat(Glomers.run(directory, out, out, arguments)).as("%s", out).isZero();
+    return out.toString(UTF_8);
+  }
+
+  private static String run(Path project, String... command) throws Exception {
+    Process process =
+        new ProcessBuilder(command)
+            .directory(project.toFile())
+            .redirectInput(new File("/dev/null"))
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as("%s\n%s", Promises.KEEP, output).isZero();
+    return output;
   }
 }

@@ -10,6 +10,7 @@ import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.project.NewProject;
+import glomers.workbench.project.ProjectUpdate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +71,9 @@ final class NewCommand implements Callable<Integer> {
   @Option(
       names = "--update",
       paramLabel = "DIR",
-      description = "Update an existing project's copy of our library.")
+      description =
+          "Update an existing project's copy of our library, and its script and test unless you"
+              + " have changed them.")
   private Optional<Path> update = Optional.empty();
 
   @Override
@@ -81,8 +84,7 @@ final class NewCommand implements Callable<Integer> {
           throw new UsageException(
               "--update changes an existing project, so it takes no other arguments");
         }
-        String version = new NewProject("", update.get(), Programs.HOME).update();
-        System.out.println(update.get() + ": updated the library to " + version);
+        System.out.print(new ProjectUpdate(update.get()).run(Programs.HOME));
         return 0;
       }
       make(

@@ -79,7 +79,7 @@ class NewProjectTest {
     Files.writeString(directory.resolve("pom.xml"), "<project/>");
     Path theirs = Files.createDirectory(directory.resolve("lib")).resolve("common.jar");
     Files.writeString(theirs, "theirs");
-    assertThatThrownBy(() -> new NewProject("", directory, WORKBOOK).update())
+    assertThatThrownBy(() -> new ProjectUpdate(directory).run(WORKBOOK))
         .hasMessageContaining("can't be updated");
     assertThat(theirs).content(StandardCharsets.UTF_8).isEqualTo("theirs");
   }
@@ -322,7 +322,7 @@ class NewProjectTest {
         .content(StandardCharsets.UTF_8)
         .contains("<artifactId>common</artifactId>\n      <version>1.0.0</version>");
     Files.delete(project.resolve("lib/common.jar"));
-    String version = new NewProject("", project, WORKBOOK).update();
+    String version = new ProjectUpdate(project).run(WORKBOOK).strip().replaceAll(".* ", "");
     assertThat(version).matches("1\\.0\\.0-[0-9a-f]{8}"); // a clone's
     assertThat(pom)
         .content(StandardCharsets.UTF_8)
@@ -330,10 +330,9 @@ class NewProjectTest {
         .doesNotContain("1.0.0<");
     assertThat(project.resolve("lib/glomers/common/" + version + "/common-" + version + ".jar"))
         .hasSameBinaryContentAs(project.resolve("lib/common.jar"));
-    assertThatThrownBy(() -> new NewProject("", release, WORKBOOK).update())
+    assertThatThrownBy(() -> new ProjectUpdate(release).run(WORKBOOK))
         .hasMessage(
-            release
-                + " can't be updated: expected a project made by `new`, with a pom.xml and lib/glomers");
+            release + " can't be updated: expected a project made by `new`, with its pom.xml");
   }
 
   private static String group(String pattern, String text) {

@@ -45,7 +45,7 @@ final class CopiedPom {
    * Replaces the pattern's group in its first match outside comments, the parent and the
    * dependencies.
    */
-  private static Optional<String> replace(String pom, String pattern, String value) {
+  static Optional<String> replace(String pom, String pattern, String value) {
     return Pattern.compile("(?s)<!--.*?-->|<(parent|dependencies)>.*?</\\1>|" + pattern)
         .matcher(pom)
         .results()

@@ -1,6 +1,7 @@
 package glomers.workbench.project;
 
 import glomers.workbench.program.NodeClassPath;
+import glomers.workbench.program.ProgramException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +34,12 @@ import java.util.zip.ZipOutputStream;
  * @param sources a jar with the source code of {@code common} for IDEs, if available
  */
 record Library(String version, Map<String, byte[]> jars, Optional<byte[]> sources) {
+  /** The file with Maven's options, relative to a project. */
+  static final Path MAVEN_CONFIG = Path.of(".mvn", "maven.config");
+
+  /** Lets `mvn -o` read the repository in the project. */
+  private static final String OFFLINE = "-Daether.offline.protocols=file\n";
+
   private static final List<String> MODULES =
       List.of("common", "workbench-engine", "workbench-explain", "workbench-tutor", "workbench");
 
@@ -42,31 +49,44 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
   private static final Pattern DEPENDENCY = Pattern.compile("(?s)<dependency>.*?</dependency>");
 
   /**
-   * Creates the library from the classes of the running workbench.
+   * Creates the library from the classes of the running workbench. In a clone, they can change
+   * without a new version number. There, a hash of them is appended to the version, because Maven
+   * caches each version.
    *
    * @param workbook the workbook's root directory
-   * @param isSnapshot whether the classes can change without a new version number, as in a Git
-   *     clone. If so, a content hash is appended to the version, because Maven caches each version.
    */
-  static Library of(Path workbook, boolean isSnapshot) throws IOException {
-    Map<String, byte[]> jars = new TreeMap<>();
-    for (String module : MODULES) {
-      jars.put(module, jar(locationOf(module)));
+  static Library of(Path workbook) throws ProgramException {
+    try {
+      Map<String, byte[]> jars = new TreeMap<>();
+      for (String module : MODULES) {
+        jars.put(module, jar(locationOf(module)));
+      }
+      Matcher version = VERSION.matcher(pom("workbench"));
+      if (!version.find()) {
+        throw new IllegalStateException("the workbench's POM names no version");
+      }
+      Path code = workbook.resolve("common/src/main/java");
+      return new Library(
+          version.group(1) + (isClone(workbook) ? "-" + hash(jars.values()) : ""),
+          jars,
+          Files.isDirectory(code) ? Optional.of(jar(code)) : Optional.empty());
+    } catch (IOException e) {
+      throw new ProgramException("the workbench's library can't be read: " + e.getMessage());
     }
-    Matcher version = VERSION.matcher(pom("workbench"));
-    if (!version.find()) {
-      throw new IllegalStateException("the workbench's POM names no version");
-    }
-    Path code = workbook.resolve("common/src/main/java");
-    return new Library(
-        version.group(1) + (isSnapshot ? "-" + hash(jars.values()) : ""),
-        jars,
-        Files.isDirectory(code) ? Optional.of(jar(code)) : Optional.empty());
   }
 
-  /** Writes the runtime jars and a Maven repository to a directory. */
-  void write(Path directory) throws IOException {
-    Files.createDirectories(directory);
+  static boolean isClone(Path workbook) {
+    return Files.exists(workbook.resolve("pom.xml"));
+  }
+
+  /** Writes the runtime jars and a Maven repository to a project's {@code lib}. */
+  void write(Path project) throws IOException {
+    Path config = project.resolve(MAVEN_CONFIG);
+    if (Files.notExists(config)) {
+      Files.createDirectories(config.getParent());
+      Files.writeString(config, OFFLINE);
+    }
+    Path directory = Files.createDirectories(project.resolve("lib"));
     for (Map.Entry<String, Path> jar : NodeClassPath.jars().entrySet()) {
       Files.write(directory.resolve(jar.getKey()), jar(jar.getValue()));
     }

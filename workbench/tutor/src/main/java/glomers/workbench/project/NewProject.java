@@ -13,8 +13,6 @@ import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.text.FileError;
 import glomers.workbench.text.Markup;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,9 +35,6 @@ public final class NewProject {
   static final String CLASS = "broadcast.BroadcastNode";
   private static final Path LIBRARY = Path.of("lib");
   private static final Path POM = Path.of("pom.xml");
-
-  /** Lets `mvn -o` read the repository in the project. */
-  private static final String OFFLINE = "-Daether.offline.protocols=file\n";
 
   /** What Git and macOS put into a directory that looks empty. */
   private static final String IGNORED_ENTRIES = "\\.git|\\.DS_Store|\\.localized|\\._.*";
@@ -171,7 +166,7 @@ public final class NewProject {
       String className, Map<Path, String> sources, Optional<JavaProject> original)
       throws ProgramException {
     requireEmpty();
-    Library library = library();
+    Library library = Library.of(workbook);
     Map<String, String> values = values(className, library);
     // A copied file need not be in the directory of its package.
     sources.keySet().stream()
@@ -190,8 +185,7 @@ public final class NewProject {
     }
     files.put(Path.of("node"), fill("node", quoted(values)));
     files.put(Path.of("README.md"), fill("README.md", values));
-    files.put(Path.of(".gitignore"), template("gitignore"));
-    files.put(Path.of(".mvn", "maven.config"), OFFLINE);
+    files.put(Path.of(".gitignore"), Template.named("gitignore").text());
     try (Draft draft = Draft.of(directory)) {
       for (Map.Entry<Path, String> file : files.entrySet()) {
         Path path = draft.path().resolve(file.getKey());
@@ -200,11 +194,11 @@ public final class NewProject {
       }
       Files.setPosixFilePermissions(
           draft.path().resolve("node"), PosixFilePermissions.fromString("rwxr-xr-x"));
-      library.write(draft.path().resolve(LIBRARY));
+      library.write(draft.path());
       List<Path> copied =
           original.isPresent() ? copyUsersFiles(original.get(), draft.path()) : List.of();
       draft.publish();
-      return Stream.of(copied, files.keySet(), List.of(LIBRARY))
+      return Stream.of(copied, files.keySet(), List.of(Library.MAVEN_CONFIG, LIBRARY))
           .flatMap(Collection::stream)
           .distinct()
           .toList();
@@ -213,46 +207,11 @@ public final class NewProject {
     }
   }
 
-  /**
-   * Brings the library of a project to the running workbench's.
-   *
-   * @return its version
-   * @throws ProgramException if the directory has no such project, or can't be written
-   */
-  public String update() throws ProgramException {
-    Path pom = directory.resolve("pom.xml");
-    if (!new JavaProject(directory).hasLibrary()) {
-      throw new ProgramException(
-          directory
-              + " can't be updated: expected a project made by `new`, with a pom.xml and lib/glomers");
-    }
-    Library library = library();
-    try {
-      library.write(directory.resolve(LIBRARY));
-      Files.writeString(pom, library.withVersion(Files.readString(pom)));
-    } catch (IOException e) {
-      throw new ProgramException(directory + " can't be written: " + FileError.text(e));
-    }
-    return library.version();
-  }
-
-  private Library library() throws ProgramException {
-    try {
-      return Library.of(workbook, isClone());
-    } catch (IOException e) {
-      throw new ProgramException("the workbench's library can't be read: " + e.getMessage());
-    }
-  }
-
-  private boolean isClone() {
-    return Files.exists(workbook.resolve("pom.xml"));
-  }
-
   /** The word that starts the workbook from any directory. */
   private String launcher() {
     String typed = RepeatCommand.launcher();
     return typed.contains("/")
-        ? workbook.resolve(isClone() ? "glomers" : "bin/glomers").toString()
+        ? workbook.resolve(Library.isClone(workbook) ? "glomers" : "bin/glomers").toString()
         : typed;
   }
 
@@ -330,18 +289,6 @@ public final class NewProject {
   }
 
   private static String fill(String template, Map<String, String> values) {
-    String text = template(template);
-    for (Map.Entry<String, String> value : values.entrySet()) {
-      text = text.replace("{{" + value.getKey() + "}}", value.getValue());
-    }
-    return text;
-  }
-
-  private static String template(String name) {
-    try (InputStream in = NewProject.class.getResourceAsStream(name)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Template.named(template).fill(values);
   }
 }
