@@ -37,6 +37,7 @@ class PagesTest {
                 "part-3b",
                 "part-3c",
                 "workbench",
+                "workbench/commands",
                 "workbench/engine",
                 "workbench/explain",
                 "workbench/tutor")
