@@ -18,6 +18,7 @@ public final class NodeFields {
 
   private final NodeState state = new NodeState();
   private final Set<String> changed = new LinkedHashSet<>(); // the fields that have ever changed
+  private final Map<Long, Integer> counts = new LinkedHashMap<>(); // of the latest snapshot
   private Map<String, Snapshot> marked = Map.of();
 
   /**
@@ -37,6 +38,7 @@ public final class NodeFields {
   /** Takes a snapshot, and returns what has changed since the previous one. */
   public List<Change> update() {
     List<Change> changes = new ArrayList<>();
+    Map<String, Snapshot> previous = state.fields();
     for (Action action : state.detectChanges()) {
       if (action instanceof Action.Change it) {
         changed.add(it.name());
@@ -44,12 +46,16 @@ public final class NodeFields {
         changes.add(new Change(it.before().describeChange(it.name(), it.after()), isOfCounters));
       }
     }
+    if (!previous.equals(state.fields())) {
+      counts.clear();
+    }
     return changes;
   }
 
   /** Counts the places in the latest snapshot at which a number appears. */
   public int count(long number) {
-    return state.fields().values().stream().mapToInt(field -> field.count(number)).sum();
+    return counts.computeIfAbsent(
+        number, _ -> state.fields().values().stream().mapToInt(field -> field.count(number)).sum());
   }
 
   /** Remembers the latest snapshot, for {@link #sinceMark}. */
