@@ -1,31 +1,46 @@
 package glomers.docs;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.commons.support.AnnotationSupport.findAnnotatedMethods;
+import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
+import static org.junit.platform.commons.support.ReflectionSupport.invokeMethod;
 
+import glomers.acceptance.CommandRun;
+import glomers.workbench.guard.StandardStreams;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Runs the retry storm's test in a learner's project, with the commands of chapter 9. */
+/**
+ * Runs the retry storm's test in a learner's project. The outputs of chapter 9 come from its own
+ * commands. For other programs, the test runs in this JVM, because Maven would take ten times as
+ * long.
+ */
 @Tag("slow")
 class RetryStormIT {
   private static final String KIND = "text storm ";
   private static final String PROGRAM = "main/java/broadcast/BroadcastNode.java";
+  private static final String TEST = "test/java/broadcast/RetryStormTest.java";
   private static final Pattern QUEUE = Pattern.compile("(\\d+) messages in n1's queue");
 
   @TempDir Path directory;
-  private Shell shell;
-  private String mavenCommand;
 
   static Stream<Fence> outputs() throws IOException {
     return Fence.of(Page.named("alternatives")).stream().filter(it -> it.info().startsWith(KIND));
@@ -35,8 +50,16 @@ class RetryStormIT {
   @MethodSource("outputs")
   void the_test_prints_what_the_page_shows_and_passes_only_if_the_queue_empties(Fence shown)
       throws Exception {
-    copy(shown.info().substring(KIND.length()));
-    String printed = runTest();
+    String script = outputs().findFirst().flatMap(Fence::previous).orElseThrow().text().strip();
+    Shell shell = Shell.in(directory, Optional.empty());
+    Path launcher = directory.resolve("glomers");
+    Files.delete(launcher); // only the real launcher gives a project its library
+    Files.createSymbolicLink(launcher, PagesTest.HOME.resolve("glomers"));
+    String printed =
+        shell.run(
+            "export JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1\n"
+                + script.replace("my-3c", shown.info().substring(KIND.length()))
+                + " -o -B");
     assertThat(printed).as(shown.place(0)).contains(shown.text());
     if (queue(shown.text()).contains(0)) {
       assertThat(printed).doesNotContain("ERROR");
@@ -89,9 +112,8 @@ class RetryStormIT {
       throws Exception {
     copy("3c");
     replace(PROGRAM, "ofSeconds(10)", "ofSeconds(60)");
-    String test = "test/java/broadcast/RetryStormTest.java";
-    replace(test, "FROZEN_SECONDS = 15", "FROZEN_SECONDS = " + frozen);
-    replace(test, "TOTAL_SECONDS = 30", "TOTAL_SECONDS = " + total);
+    replace(TEST, "FROZEN_SECONDS = 15", "FROZEN_SECONDS = " + frozen);
+    replace(TEST, "TOTAL_SECONDS = 30", "TOTAL_SECONDS = " + total);
     List<Integer> queue = queue(runTest());
     assertThat(queue).hasSize(total / 5);
     if (isStorm) {
@@ -101,26 +123,41 @@ class RetryStormIT {
     }
   }
 
-  /** Runs the page's commands up to Maven's, with one of our programs as the reader's. */
   private void copy(String program) throws Exception {
-    Fence script = outputs().findFirst().flatMap(Fence::previous).orElseThrow();
-    List<String> commands = script.text().replace("my-3c", program).lines().toList();
-    shell = Shell.in(directory, Optional.empty());
-    Path launcher = directory.resolve("glomers");
-    Files.delete(launcher); // only the real launcher gives a project its library
-    Files.createSymbolicLink(launcher, PagesTest.HOME.resolve("glomers"));
-    shell.run(String.join("\n", commands.subList(0, commands.size() - 1)));
-    mavenCommand = commands.get(commands.size() - 1);
+    assertThat(CommandRun.of(directory, "new", "3c", "my-backoff", "--from", program).status())
+        .isZero();
+    Files.copy(PagesTest.HOME.resolve("docs/experiments/RetryStormTest.java"), source(TEST));
+  }
+
+  private Path source(String file) {
+    return directory.resolve("my-backoff/src").resolve(file);
   }
 
   private void replace(String file, String text, String replacement) throws IOException {
-    Path path = directory.resolve("my-backoff/src").resolve(file);
+    Path path = source(file);
     assertThat(path).content().contains(text);
     Files.writeString(path, Files.readString(path).replace(text, replacement));
   }
 
+  /** Compiles and runs the test, and returns what it prints, followed by its failures. */
   private String runTest() throws Exception {
-    return shell.run(mavenCommand + " -o -B");
+    String[] arguments = {
+      "-proc:none", "-d", "" + directory, "" + source(PROGRAM), "" + source(TEST)
+    };
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    try (URLClassLoader loader = new URLClassLoader(new URL[] {directory.toUri().toURL()})) {
+      Class<?> test = loader.loadClass("broadcast.RetryStormTest");
+      for (Method method : findAnnotatedMethods(test, Test.class, TOP_DOWN)) {
+        try {
+          StandardStreams.capture(
+              printed, printed, () -> invokeMethod(method, ReflectionSupport.newInstance(test)));
+        } catch (AssertionError e) {
+          printed.writeBytes(("ERROR " + e.getMessage() + "\n").getBytes(UTF_8));
+        }
+      }
+    }
+    return printed.toString(UTF_8);
   }
 
   private static List<Integer> queue(String printed) {
