@@ -138,6 +138,10 @@
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
           <configuration>
+            <!-- See ProcessTest.SHORT_WAIT. -->
+            <environmentVariables>
+              <GLOMERS_SHORT_WAIT>true</GLOMERS_SHORT_WAIT>
+            </environmentVariables>
             <systemPropertyVariables>
               <seeds>${seeds}</seeds>
               <browser.must.start>${browser.must.start}</browser.must.start>
@@ -150,6 +154,9 @@
           <version>3.7.0</version>
           <configuration>
             <excludedEnvironmentVariables>${users.settings}</excludedEnvironmentVariables>
+            <environmentVariables>
+              <GLOMERS_SHORT_WAIT>true</GLOMERS_SHORT_WAIT>
+            </environmentVariables>
             <properties>
               <configurationParameters>${junit.configuration}</configurationParameters>
             </properties>

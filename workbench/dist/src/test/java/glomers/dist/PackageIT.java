@@ -14,6 +14,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -231,7 +232,7 @@ class PackageIT {
   private ProcessBuilder command(String... command) {
     ProcessBuilder builder =
         new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
-    builder.environment().clear();
+    builder.environment().keySet().retainAll(Set.of("GLOMERS_SHORT_WAIT"));
     builder.environment().putAll(environment);
     // ProcessBuilder looks for a command on the PATH of this process.
     builder.command().set(0, find(command[0], environment.get("PATH")).toString());

@@ -2,8 +2,10 @@ package glomers.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.docs.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -156,8 +158,8 @@ class BrokenProgramsTest {
   @Test
   void a_test_notices_what_a_node_does_after_seconds_of_silence() throws Exception {
     write(SET, "node.runLater(Duration.ofSeconds(8), values::clear);");
-    assertThat(run("test mine --challenge 3a --time-limit 1 --seed 1 --no-report").status())
-        .isOne();
+    String test = "./glomers test mine --challenge 3a --time-limit 1 --seed 1 --no-report";
+    assertThat(Shell.in(directory, Optional.empty()).run(test + "; echo $?")).endsWith("\n1\n");
   }
 
   @Tag("slow")

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.acceptance.CommandRun;
 import glomers.acceptance.Executables;
+import glomers.workbench.console.ProcessTest;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,7 @@ import java.util.Optional;
 
 /**
  * A shell in a copy of the workbook: the real directories, and a launcher that runs the compiled
- * classes and builds nothing.
+ * classes and builds nothing. Its tests have the whole final wait, like a user's.
  */
 public final class Shell {
   private static final List<String> DIRECTORIES =
@@ -44,7 +45,13 @@ public final class Shell {
     List<String> words =
         CommandRun.command(classPath(classes), classes.isPresent() ? directory : PagesTest.HOME);
     Path launcher = directory.resolve("glomers");
-    Files.writeString(launcher, "#!/bin/sh\nexec '" + String.join("' '", words) + "' \"$@\"\n");
+    Files.writeString(
+        launcher,
+        "#!/bin/sh\nunset "
+            + ProcessTest.SHORT_WAIT
+            + "\nexec '"
+            + String.join("' '", words)
+            + "' \"$@\"\n");
     Executables.make(launcher);
     return new Shell(directory);
   }

@@ -36,6 +36,12 @@ import java.util.concurrent.TimeUnit;
  */
 public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, StopSignal stop) {
   /**
+   * If this environment variable is true, the wait before the final reads ends as soon as the nodes
+   * are quiet and have every value. Our own tests set it, unless that wait is their subject.
+   */
+  public static final String SHORT_WAIT = "GLOMERS_SHORT_WAIT";
+
+  /**
    * Usual time that a test takes beyond its time limit, in seconds: for start, recovery and end.
    */
   private static final int OVERHEAD_SECONDS = 11;
@@ -116,6 +122,9 @@ public record ProcessTest(SystemUnderTest system, Output output, LiveLogs logs, 
               Timeouts.MAELSTROM,
               history,
               logs.journal(journal));
+      if (Boolean.parseBoolean(System.getenv(SHORT_WAIT))) {
+        test.shortenRecovery();
+      }
       if (Terminal.STDERR && !logs.any()) {
         follow(test, loop, line, seconds(scenario));
       }

@@ -2,6 +2,7 @@ package glomers.workbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.console.ProcessTest;
 import glomers.workbench.correct.Scripts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,9 +40,13 @@ class CasesTest {
       this.command = command;
     }
 
-    /** A small heap for the tests of memory; otherwise the users' default. */
+    /** A small heap for the test of memory, and the whole final wait for those of quiescence. */
     Map<String, String> environment() {
-      return this == BIG_VALUES ? Map.of("JAVA_TOOL_OPTIONS", "-Xmx64m") : Map.of();
+      return switch (this) {
+        case BIG_VALUES -> Map.of("JAVA_TOOL_OPTIONS", "-Xmx64m");
+        case SYNC_ON_READ, SYNC_ON_READ_STRICT -> Map.of(ProcessTest.SHORT_WAIT, "false");
+        default -> Map.of();
+      };
     }
   }
 
