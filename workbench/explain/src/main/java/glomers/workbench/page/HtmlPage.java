@@ -12,7 +12,6 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.SerializableString;
 import tools.jackson.core.StreamWriteFeature;
@@ -97,22 +96,12 @@ public final class HtmlPage {
   }
 
   private static String d3() throws IOException {
-    Properties built = new Properties();
-    built.load(stream("d3.properties"));
-    String path = "/META-INF/resources/webjars/d3/" + built.getProperty("version");
-    return text(HtmlPage.class.getResourceAsStream(path + "/dist/d3.min.js"));
+    String version = resource("d3.version").strip();
+    return resource("/META-INF/resources/webjars/d3/" + version + "/dist/d3.min.js");
   }
 
   private static String resource(String name) throws IOException {
-    return text(stream(name));
-  }
-
-  private static InputStream stream(String name) {
-    return HtmlPage.class.getResourceAsStream(name);
-  }
-
-  private static String text(InputStream resource) throws IOException {
-    try (InputStream in = resource) {
+    try (InputStream in = HtmlPage.class.getResourceAsStream(name)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
   }

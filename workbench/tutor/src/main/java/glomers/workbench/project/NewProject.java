@@ -173,17 +173,18 @@ public final class NewProject {
         .filter(file -> !sources.containsKey(JavaProject.source(className)))
         .filter(file -> file.endsWith(JavaProject.source(className).getFileName()))
         .forEach(file -> values.put("source", file.toString()));
+    Map<String, String> forXml = mapped(values, Markup::escape);
     Map<Path, String> files = new LinkedHashMap<>(sources);
     if (original.isPresent()) {
       Path pom = original.get().directory().resolve(POM);
-      files.put(POM, library.withVersion(CopiedPom.read(pom, escaped(values))));
+      files.put(POM, library.withVersion(CopiedPom.read(pom, forXml)));
     } else {
       files.put(
           Path.of("src", "test", "java").resolve(className.replace('.', '/') + "Test.java"),
           fill("Test.java", values));
-      files.put(POM, fill("pom.xml", escaped(values)));
+      files.put(POM, fill("pom.xml", forXml));
     }
-    files.put(Path.of("node"), fill("node", quoted(values)));
+    files.put(Path.of("node"), fill("node", mapped(values, RepeatCommand::quoted)));
     files.put(Path.of("README.md"), fill("README.md", values));
     files.put(Path.of(".gitignore"), Template.named("gitignore").text());
     try (Draft draft = Draft.of(directory)) {
@@ -271,14 +272,6 @@ public final class NewProject {
             "\nTo start the next challenge with a copy of this program, run `%s new %s ../my-%2$s --from .`\n"
                 .formatted(RepeatCommand.quoted(launcher()), next.id()))
         .orElse("");
-  }
-
-  private static Map<String, String> escaped(Map<String, String> values) {
-    return mapped(values, Markup::escape);
-  }
-
-  private static Map<String, String> quoted(Map<String, String> values) {
-    return mapped(values, RepeatCommand::quoted);
   }
 
   private static Map<String, String> mapped(
