@@ -3,13 +3,13 @@ package glomers.workbench.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
-import glomers.common.node.NodeProgram;
+import glomers.common.node.Request;
 import glomers.common.protocol.Body;
-import glomers.workbench.journal.Journal;
-import glomers.workbench.loop.EventLoop;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
+import glomers.workbench.run.TestRuns;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
@@ -92,14 +92,7 @@ class TimerPhaseTest {
         };
 
     try (NodeLogFiles files = new NodeLogFiles(directory, false)) {
-      Simulation.run(
-          scenario,
-          () -> program,
-          List.of(),
-          call -> {},
-          Journal.NONE,
-          new CopiedLog(files),
-          EventLoop.virtual());
+      TestRuns.logged(scenario, () -> program, new CopiedLog(files));
     }
 
     assertThat(Files.readAllLines(directory.resolve("n0.log")))
@@ -107,9 +100,9 @@ class TimerPhaseTest {
   }
 
   /** At each tick, sends the clients' new values to all peers. */
-  private static final class OriginBatches implements SampleProgram {
+  private static final class OriginBatches extends SendsOnce {
     private final long millis;
-    private final List<Long> values = new ArrayList<>();
+
     private final List<Long> fresh = new ArrayList<>();
 
     record Batch(List<Long> values) implements Body {}
@@ -119,25 +112,20 @@ class TimerPhaseTest {
     }
 
     @Override
-    public void start(Node node, List<String> args) {
-      node.on(
-          Body.Topology.class,
-          request -> {
-            node.every(Duration.ofMillis(millis), () -> flush(node));
-            node.reply(request, new Body.TopologyOk());
-          });
-      node.on(
-          Body.Broadcast.class,
-          request -> {
-            values.add(request.body().message());
-            fresh.add(request.body().message());
-            node.reply(request, new Body.BroadcastOk());
-          });
-      node.on(Batch.class, request -> values.addAll(request.body().values()));
-      node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(values)));
+    protected void topology(Request<Body.Topology> request) {
+      node.on(Batch.class, batch -> values.addAll(batch.body().values()));
+      node.every(Duration.ofMillis(millis), this::flush);
+      super.topology(request);
     }
 
-    private void flush(Node node) {
+    @Override
+    protected void broadcast(Request<Body.Broadcast> request) {
+      values.add(request.body().message());
+      fresh.add(request.body().message());
+      reply(request, new Body.BroadcastOk());
+    }
+
+    private void flush() {
       if (!fresh.isEmpty()) {
         node.peers().forEach(peer -> node.send(peer, new Batch(List.copyOf(fresh))));
         fresh.clear();
@@ -151,23 +139,14 @@ class TimerPhaseTest {
 
   private static List<Long> times(Challenge challenge, BiConsumer<Node, Runnable> setTimer) {
     List<Long> times = new ArrayList<>();
-    NodeProgram program =
-        new NodeProgram() {
-          @Override
-          public String name() {
-            return "timer";
-          }
-
-          @Override
-          public void start(Node node, List<String> args) {
+    SampleProgram program =
+        (node, _) ->
             node.on(
                 Body.Topology.class,
                 request -> {
                   setTimer.accept(node, () -> times.add(node.nanoTime()));
                   node.reply(request, new Body.TopologyOk());
                 });
-          }
-        };
     Simulation.run(
         ScenarioBuilder.of(challenge).nodes(5).seconds(1).rate(1).build(), () -> program);
     return times;

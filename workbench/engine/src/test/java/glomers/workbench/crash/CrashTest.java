@@ -11,12 +11,12 @@ import glomers.workbench.crash.DiskNode.Mistake;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.journal.Journal;
-import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.RelayNode;
 import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
+import glomers.workbench.run.TestRuns;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.CrashKind;
 import glomers.workbench.scenario.Fault;
@@ -211,14 +211,10 @@ class CrashTest {
   /** What the nodes log, with tenths of a second. */
   private static List<String> log(List<ScheduledFault> faults, ScheduledOperation operation) {
     List<String> log = new ArrayList<>();
-    Simulation.run(
+    TestRuns.logged(
         scenario(faults, operation),
         DiskNode::correct,
-        List.of(),
-        ended -> {},
-        Journal.NONE,
-        (node, now, text) -> log.add(now / TENTH + " " + node + " " + text),
-        EventLoop.virtual());
+        (node, now, text) -> log.add(now / TENTH + " " + node + " " + text));
     return log;
   }
 

@@ -4,24 +4,17 @@ import glomers.common.node.Node;
 import glomers.common.node.Request;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
-import glomers.common.protocol.Body.Read;
-import glomers.common.protocol.Body.ReadOk;
 import glomers.common.protocol.Body.Topology;
-import glomers.common.protocol.Body.TopologyOk;
-import glomers.workbench.run.SampleProgram;
+import glomers.workbench.gallery.SendsOnce;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Syncs each value before it acknowledges it, and sends it to all others until they do. It logs
  * what it finds on its disk, and the requests that it gets.
  */
-final class DiskNode implements SampleProgram {
+final class DiskNode extends SendsOnce {
   private final Mistake mistake;
-  private final Set<Long> values = new LinkedHashSet<>();
-  private Node node;
 
   enum Mistake {
     NONE,
@@ -39,24 +32,23 @@ final class DiskNode implements SampleProgram {
   }
 
   @Override
-  public void start(Node node, List<String> args) {
-    this.node = node;
+  public void start(Node started, List<String> args) {
+    super.start(started, args);
     node.disk().records().forEach(record -> values.add(Long.valueOf(record)));
     node.log("found " + values);
-    node.on(Broadcast.class, this::broadcast);
-    node.on(Read.class, request -> node.reply(request, new ReadOk(List.copyOf(values))));
-    node.on(Topology.class, this::topology);
   }
 
-  private void topology(Request<Topology> request) {
+  @Override
+  protected void topology(Request<Topology> request) {
     node.log("got topology");
-    node.reply(request, new TopologyOk());
+    super.topology(request);
     if (mistake != Mistake.OFFERS_ONCE) {
       values.forEach(this::offer);
     }
   }
 
-  private void broadcast(Request<Broadcast> request) {
+  @Override
+  protected void broadcast(Request<Broadcast> request) {
     long value = request.body().message();
     node.log("got " + value);
     if (mistake == Mistake.REPLIES_FIRST) {

@@ -1,9 +1,8 @@
 package glomers.workbench.journal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static glomers.workbench.message.Packets.packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.message.Packet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +13,7 @@ class FirstMessagesTest {
   private final Journal journal = new FirstMessages(entry -> passed.add(entry.id()), 2);
 
   @Test
-  void only_the_first_messages_between_nodes_are_passed_on() throws Exception {
+  void only_the_first_messages_between_nodes_are_passed_on() {
     add(1, "c1", "n0");
     add(2, "n0", "n1");
     add(3, "n0", "c1");
@@ -23,8 +22,7 @@ class FirstMessagesTest {
     assertThat(passed).containsExactly(2L, 4L);
   }
 
-  private void add(long id, String src, String dest) throws Exception {
-    String line = "{\"src\":\"%s\",\"dest\":\"%s\",\"body\":{\"type\":\"x\"}}".formatted(src, dest);
-    journal.add(new Journal.Entry(id, Packet.parse(line.getBytes(UTF_8)), 0, 0, Optional.empty()));
+  private void add(long id, String src, String dest) {
+    journal.add(new Journal.Entry(id, packet(src, dest, "{'type':'x'}"), 0, 0, Optional.empty()));
   }
 }

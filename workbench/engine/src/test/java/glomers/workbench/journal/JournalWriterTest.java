@@ -1,9 +1,9 @@
 package glomers.workbench.journal;
 
+import static glomers.workbench.message.Packets.packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.message.Packet;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,10 +81,8 @@ class JournalWriterTest {
     return line.path("received").asLong(line.path("lost").asLong());
   }
 
-  private static Journal.Entry entry(long id, long sent, long arrived, String body, boolean lost)
-      throws Exception {
-    String line = "{\"src\":\"n0\",\"dest\":\"n1\",\"body\":" + body + "}";
-    Packet packet = Packet.parse(line.getBytes(StandardCharsets.UTF_8));
+  private static Journal.Entry entry(long id, long sent, long arrived, String body, boolean lost) {
+    Packet packet = packet("n0", "n1", body);
 
     return new Journal.Entry(
         id, packet, sent, arrived, lost ? Optional.of("partition 1") : Optional.empty());

@@ -1,6 +1,6 @@
 package glomers.workbench.message;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static glomers.workbench.message.Packets.packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ class SentMessagesTest {
   private final SentMessages messages = new SentMessages(MOST);
 
   @Test
-  void a_message_is_known_by_its_link_and_its_body_without_ids() throws Exception {
+  void a_message_is_known_by_its_link_and_its_body_without_ids() {
     send("n0", "n1", "{'type':'tell','msg_id':1,'value':7}", 10);
     SentMessage again = send("n0", "n1", "{'value':7,'type':'tell','msg_id':2}", 25);
     assertThat(again.count()).isEqualTo(2);
@@ -24,7 +24,7 @@ class SentMessagesTest {
   }
 
   @Test
-  void replies_count_together_and_not_as_requests() throws Exception {
+  void replies_count_together_and_not_as_requests() {
     send("n0", "n1", "{'type':'tell','msg_id':1}", 0);
     send("n0", "n1", "{'type':'tell_ok','in_reply_to':1,'a':1}", 0);
     assertThat(send("n0", "n1", "{'type':'read_ok','in_reply_to':2}", 0).count()).isEqualTo(2);
@@ -33,7 +33,7 @@ class SentMessagesTest {
   }
 
   @Test
-  void a_turn_is_a_message_after_a_different_one() throws Exception {
+  void a_turn_is_a_message_after_a_different_one() {
     for (int i = 0; i < 3; i++) {
       send("n0", "n1", "{'type':'a'}", i);
       send("n0", "n1", "{'type':'a'}", i);
@@ -44,7 +44,7 @@ class SentMessagesTest {
   }
 
   @Test
-  void sendings_are_counted_since_a_time() throws Exception {
+  void sendings_are_counted_since_a_time() {
     assertThat(send("n0", "n1", "{'type':'a'}", 1).countSince(0)).isOne();
     assertThat(send("n0", "n1", "{'type':'a'}", 2).countSince(0)).isEqualTo(2);
     assertThat(send("n0", "n1", "{'type':'a'}", 9).countSince(5)).isOne();
@@ -52,7 +52,7 @@ class SentMessagesTest {
   }
 
   @Test
-  void too_many_messages_seem_to_be_new_until_old_ones_are_forgotten() throws Exception {
+  void too_many_messages_seem_to_be_new_until_old_ones_are_forgotten() {
     for (int time = 0; time < MOST; time++) {
       send("n0", "n1", "{'type':'a','value':" + time + "}", time);
     }
@@ -67,8 +67,7 @@ class SentMessagesTest {
     assertThat(send("n0", "n1", "{'type':'a','value':500}", MOST).count()).isEqualTo(2);
   }
 
-  private SentMessage send(String src, String dest, String body, long now) throws Exception {
-    String line = "{'src':'" + src + "','dest':'" + dest + "','body':" + body + "}";
-    return messages.sent(Packet.parse(line.replace('\'', '"').getBytes(UTF_8)), now);
+  private SentMessage send(String src, String dest, String body, long now) {
+    return messages.sent(packet(src, dest, body), now);
   }
 }

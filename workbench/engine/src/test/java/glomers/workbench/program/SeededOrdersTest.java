@@ -3,10 +3,9 @@ package glomers.workbench.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.NodeProgram;
-import glomers.workbench.journal.Journal;
-import glomers.workbench.loop.EventLoop;
-import glomers.workbench.run.Simulation;
+import glomers.workbench.run.TestRuns;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Schedule;
 import glomers.workbench.scenario.ScheduledOperation;
@@ -156,14 +155,9 @@ class SeededOrdersTest {
   private static List<String> log(Supplier<NodeProgram> program, long seed) {
     List<String> lines = new ArrayList<>();
     Schedule once = Schedule.of(List.of(ScheduledOperation.broadcast(0, "n0", 1)), List.of());
-    Simulation.run(
-        ScenarioBuilder.of(Challenge.C3A).seconds(1).schedule(once).seed(seed).build(),
-        program,
-        List.of(),
-        call -> {},
-        Journal.NONE,
-        (node, now, text) -> lines.add(text),
-        EventLoop.virtual());
+    Scenario scenario =
+        ScenarioBuilder.of(Challenge.C3A).seconds(1).schedule(once).seed(seed).build();
+    TestRuns.logged(scenario, program, (node, now, text) -> lines.add(text));
     return lines;
   }
 }

@@ -52,10 +52,15 @@ public final class Source {
 
   public static LoadedProgram load(Path directory, String text)
       throws IOException, ProgramException {
-    Compilation compilation = compile(directory, text);
+    return LoadedProgram.load(compiled(project(directory, text)));
+  }
+
+  /** Compiles a project, and fails the test at its first error. */
+  public static Compiled compiled(JavaProject project) throws ProgramException {
+    Compilation compilation = ProgramCompiler.ofThisJdk().compile(project);
     if (compilation instanceof Compilation.Failed failed) {
       throw new AssertionError(failed.errors().get(0).text());
     }
-    return LoadedProgram.load((Compiled) compilation);
+    return (Compiled) compilation;
   }
 }

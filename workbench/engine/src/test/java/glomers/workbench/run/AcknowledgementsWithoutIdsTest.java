@@ -6,15 +6,11 @@ import glomers.common.node.Node;
 import glomers.common.node.Request;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
-import glomers.common.protocol.Body.Read;
-import glomers.common.protocol.Body.ReadOk;
-import glomers.common.protocol.Body.Topology;
-import glomers.common.protocol.Body.TopologyOk;
 import glomers.workbench.finding.Finding;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,11 +33,10 @@ class AcknowledgementsWithoutIdsTest {
   }
 
   /** Sends all its values again, ten times a second, and acknowledges without an id. */
-  private static final class Repeater implements SampleProgram {
+  private static final class Repeater extends SendsOnce {
     private final boolean sendsBack;
-    private final Set<Long> values = new LinkedHashSet<>();
+
     private final Set<Long> own = new LinkedHashSet<>();
-    private Node node;
 
     Repeater(boolean sendsBack) {
       this.sendsBack = sendsBack;
@@ -49,18 +44,17 @@ class AcknowledgementsWithoutIdsTest {
 
     @Override
     public void start(Node started, List<String> args) {
-      node = started;
-      node.on(Broadcast.class, this::broadcast);
+      super.start(started, args);
       node.on(BroadcastOk.class, acknowledgement -> {});
-      node.on(Read.class, request -> node.reply(request, new ReadOk(new ArrayList<>(values))));
-      node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
+
       again();
     }
 
-    private void broadcast(Request<Broadcast> request) {
+    @Override
+    protected void broadcast(Request<Broadcast> request) {
       long value = request.body().message();
       values.add(value);
-      if (node.peers().contains(request.src())) {
+      if (isFromPeer(request)) {
         node.send(request.src(), new BroadcastOk());
       } else {
         own.add(value);

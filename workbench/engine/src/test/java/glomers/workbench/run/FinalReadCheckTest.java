@@ -3,12 +3,12 @@ package glomers.workbench.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
-import glomers.common.node.NodeProgram;
 import glomers.common.node.Request;
 import glomers.common.protocol.Body;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.history.History;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Journal;
@@ -23,8 +23,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -117,10 +115,9 @@ class FinalReadCheckTest {
     return Simulation.run(scenario, () -> new Program(habit));
   }
 
-  private static final class Program implements NodeProgram {
+  private static final class Program extends SendsOnce {
     private final String habit;
-    private final Set<Long> values = new TreeSet<>();
-    private Node node;
+
     private int reads;
 
     Program(String habit) {
@@ -128,20 +125,13 @@ class FinalReadCheckTest {
     }
 
     @Override
-    public String name() {
-      return habit;
+    public void start(Node started, List<String> args) {
+      super.start(started, args);
+      node.on(Ping.class, request -> node.reply(request, new PingOk()));
     }
 
     @Override
-    public void start(Node node, List<String> args) {
-      this.node = node;
-      node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
-      node.on(Ping.class, request -> node.reply(request, new PingOk()));
-      node.on(Body.Read.class, this::read);
-      node.on(Body.Broadcast.class, this::broadcast);
-    }
-
-    private void broadcast(Request<Body.Broadcast> request) {
+    protected void broadcast(Request<Body.Broadcast> request) {
       values.add(request.body().message());
       node.reply(request, new Body.BroadcastOk());
       if (node.id().equals("n0")) {
@@ -154,8 +144,9 @@ class FinalReadCheckTest {
       }
     }
 
-    private void read(Request<Body.Read> request) {
-      Runnable reply = () -> node.reply(request, new Body.ReadOk(List.copyOf(values)));
+    @Override
+    protected void read(Request<Body.Read> request) {
+      Runnable reply = () -> super.read(request);
       boolean behaves = node.id().equals("n0") || (habit.endsWith("once") && reads++ > 0);
       switch (behaves ? "" : habit) {
         case "ignores", "ignores once", "ignores and gossips" -> {}

@@ -11,17 +11,16 @@ import glomers.workbench.cluster.Silence;
 import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,15 +69,7 @@ class InitializationTest {
 
   @Test
   void a_cause_that_names_its_node_needs_no_introduction() throws Exception {
-    Silence named =
-        new Silence(
-            "n0's STDIN is idle.",
-            Silence.Form.NAMES_NODE,
-            "",
-            "",
-            Excuse.NEVER,
-            Optional.empty(),
-            Optional.empty());
+    Silence named = certain("n0's STDIN is idle.", Silence.Form.NAMES_NODE);
     assertThat(message(run(2, named, request -> Optional.empty())))
         .endsWith("10 s. n0's STDIN is idle.");
   }
@@ -86,17 +77,7 @@ class InitializationTest {
   @Test
   void a_certain_cause_leaves_no_doubt() throws Exception {
     Outcome outcome =
-        run(
-            1,
-            new Silence(
-                "It is idle.",
-                Silence.Form.PLAIN,
-                "",
-                "",
-                Excuse.NEVER,
-                Optional.empty(),
-                Optional.empty()),
-            request -> Optional.empty());
+        run(1, certain("It is idle.", Silence.Form.PLAIN), request -> Optional.empty());
     assertThat(message(outcome)).isEqualTo("n0 did not answer init within 10 s. It is idle.");
     assertThat(outcome.isInDoubt(outcome.reason().orElseThrow())).isFalse();
   }
@@ -144,6 +125,10 @@ class InitializationTest {
     assertThat(message(outcome)).isEqualTo("n0 answered init with error 13: not today.");
   }
 
+  private static Silence certain(String cause, Silence.Form form) {
+    return new Silence(cause, form, "", "", Excuse.NEVER, Optional.empty(), Optional.empty());
+  }
+
   private static String message(Outcome outcome) {
     return outcome.reason().orElseThrow().message();
   }
@@ -154,26 +139,19 @@ class InitializationTest {
     Cluster cluster =
         new FakeCluster(
             listener -> {
-              Map<String, Network.Endpoint> endpoints = new LinkedHashMap<>();
-              scenario
-                  .nodeIds()
-                  .forEach(node ->
-                      endpoints.put(
-                          node,
-                          (id, request) -> {
-                            replies
-                                .apply(request)
-                                .map(body ->
-                                    Message.reply(
-                                        node, request.src(), request.msgId().orElseThrow(), body))
-                                .ifPresent(
-                                    reply -> listener.sent(node, Packet.of(reply), loop.now()));
-                            return true;
-                          }));
-              return endpoints;
+              Network.Endpoint node =
+                  (_, request) -> {
+                    long id = request.msgId().orElseThrow();
+                    replies
+                        .apply(request)
+                        .map(body ->
+                            Packet.of(Message.reply(request.dest(), request.src(), id, body)))
+                        .ifPresent(reply -> listener.sent(request.dest(), reply, loop.now()));
+                    return true;
+                  };
+              return scenario.nodeIds().stream().collect(Collectors.toMap(name -> name, _ -> node));
             },
             Map.of("n0", silence));
-    return new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, operation -> {}, Journal.NONE)
-        .run();
+    return TestRuns.of(scenario, loop, cluster).run();
   }
 }

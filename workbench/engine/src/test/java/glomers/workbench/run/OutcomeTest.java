@@ -47,21 +47,6 @@ class OutcomeTest {
   }
 
   private static Outcome with(Finding... findings) {
-    return new Outcome(
-        RIGHT.scenario(),
-        RIGHT.history(),
-        RIGHT.workload(),
-        RIGHT.stats(),
-        RIGHT.availability(),
-        RIGHT.net(),
-        RIGHT.lateness(),
-        RIGHT.injectedFaults(),
-        RIGHT.quiescence(),
-        List.of(findings),
-        RIGHT.exceptions(),
-        true,
-        RIGHT.abortedBy(),
-        RIGHT.schedule(),
-        RIGHT.isSimulated());
+    return TestRuns.observing(RIGHT, RIGHT.lateness(), List.of(findings), RIGHT.exceptions());
   }
 }

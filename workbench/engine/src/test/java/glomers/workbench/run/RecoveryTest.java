@@ -8,14 +8,12 @@ import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
 import glomers.common.protocol.Body.Read;
 import glomers.common.protocol.Body.ReadOk;
-import glomers.common.protocol.Body.Topology;
-import glomers.common.protocol.Body.TopologyOk;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.cluster.SimulatedCluster;
 import glomers.workbench.finding.Finding;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.guard.ProgramGuard;
-import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
@@ -25,8 +23,6 @@ import glomers.workbench.scenario.ScheduledOperation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class RecoveryTest {
@@ -129,8 +125,7 @@ class RecoveryTest {
     SimulatedCluster cluster =
         new SimulatedCluster(
             loop, () -> new Storing(habit), List.of(), scenario, NodeLog.NONE, new ProgramGuard());
-    TestRun test =
-        new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, operation -> {}, Journal.NONE);
+    TestRun test = TestRuns.of(scenario, loop, cluster);
     test.shortenRecovery();
     return test.run();
   }
@@ -149,10 +144,8 @@ class RecoveryTest {
     FETCHES_WHEN_READ
   }
 
-  private final class Storing implements SampleProgram {
+  private final class Storing extends SendsOnce {
     private final Habit habit;
-    private final Set<Long> values = new TreeSet<>();
-    private Node node;
 
     Storing(Habit habit) {
       this.habit = habit;
@@ -160,14 +153,12 @@ class RecoveryTest {
 
     @Override
     public void start(Node started, List<String> args) {
-      node = started;
-      node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
-      node.on(Broadcast.class, this::broadcast);
+      super.start(started, args);
       node.on(ReadOk.class, this::receive);
-      node.on(Read.class, this::read);
     }
 
-    private void broadcast(Request<Broadcast> request) {
+    @Override
+    protected void broadcast(Request<Broadcast> request) {
       requested.add(node.nanoTime());
       values.add(request.body().message());
       if (habit == Habit.ASKS_SEQ_KV) {
@@ -188,16 +179,17 @@ class RecoveryTest {
       node.runLater(delay, () -> values.addAll(request.body().messages()));
     }
 
-    private void read(Request<Read> request) {
+    @Override
+    protected void read(Request<Read> request) {
       if (habit == Habit.FETCHES_WHEN_READ && !node.peers().contains(request.src())) {
         requested.add(node.nanoTime());
         node.rpc(node.peers().get(0), new Read(), ReadOk.class, Duration.ofSeconds(1))
             .thenAccept(ok -> values.addAll(ok.messages()))
-            .thenRun(() -> node.reply(request, new ReadOk(List.copyOf(values))));
+            .thenRun(() -> super.read(request));
         return;
       }
       requested.add(node.nanoTime());
-      node.reply(request, new ReadOk(List.copyOf(values)));
+      super.read(request);
       if (habit == Habit.PASSES_ON_WHEN_READ || habit == Habit.TALKS_WHEN_READ) {
         passOn();
       }

@@ -3,7 +3,6 @@ package glomers.workbench.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.journal.Journal;
 import glomers.workbench.lines.LineCluster;
 import glomers.workbench.lines.LineProgram;
 import glomers.workbench.loop.EventLoop;
@@ -66,8 +65,7 @@ class RefusalsTest {
         };
     Scenario scenario = ScenarioBuilder.of(Challenge.C3A).build();
     LineCluster cluster = new LineCluster(loop, scenario.nodeIds(), () -> node);
-    TestRun test =
-        new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, operation -> {}, Journal.NONE);
+    TestRun test = TestRuns.of(scenario, loop, cluster);
     test.endWhenFailed();
     return test.run();
   }

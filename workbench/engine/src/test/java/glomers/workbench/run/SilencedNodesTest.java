@@ -2,17 +2,14 @@ package glomers.workbench.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.common.node.Node;
 import glomers.common.node.Request;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
 import glomers.common.protocol.Body.Read;
-import glomers.common.protocol.Body.ReadOk;
-import glomers.common.protocol.Body.Topology;
-import glomers.common.protocol.Body.TopologyOk;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Finding;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Fault;
@@ -25,8 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** A node that writes to a client that is gone is not heard any more, as in Maelstrom. */
@@ -137,11 +132,9 @@ class SilencedNodesTest {
   }
 
   /** Sends each value to its peers, and answers the first request with some body too late. */
-  private static final class Slow implements SampleProgram {
+  private static final class Slow extends SendsOnce {
     private final Body slow;
     private final boolean again;
-    private final Set<Long> values = new TreeSet<>();
-    private Node node;
     private boolean wasSlow;
 
     Slow(Body slow, boolean again) {
@@ -150,24 +143,7 @@ class SilencedNodesTest {
     }
 
     @Override
-    public void start(Node started, List<String> args) {
-      node = started;
-      node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
-      node.on(Broadcast.class, this::broadcast);
-      node.on(Read.class, request -> answer(request, new ReadOk(List.copyOf(values))));
-    }
-
-    private void broadcast(Request<Broadcast> request) {
-      values.add(request.body().message());
-      if (request.src().startsWith("c")) {
-        node.peers().forEach(peer -> send(peer, request.body()));
-        answer(request, new BroadcastOk());
-      } else {
-        node.reply(request, new BroadcastOk());
-      }
-    }
-
-    private void send(String peer, Broadcast value) {
+    protected void send(String peer, Broadcast value) {
       if (again) {
         node.rpc(peer, value, BroadcastOk.class, Duration.ofMillis(500))
             .whenComplete((ok, timeout) -> {
@@ -180,8 +156,9 @@ class SilencedNodesTest {
       }
     }
 
-    private void answer(Request<?> request, Body answer) {
-      boolean isSlow = request.body().equals(slow) && !wasSlow;
+    @Override
+    protected void reply(Request<?> request, Body answer) {
+      boolean isSlow = !isFromPeer(request) && request.body().equals(slow) && !wasSlow;
       wasSlow |= isSlow;
       node.runLater(isSlow ? TOO_LATE : Duration.ZERO, () -> node.reply(request, answer));
     }

@@ -79,9 +79,7 @@ class StormInProcessesTest {
         ScenarioBuilder.of(Challenge.NONE).nodes(2).concurrency(2).seconds(2).build();
     EventLoop loop = EventLoop.virtual();
     Cluster cluster = new FakeCluster(new Nodes(loop, Optional.of(kind), times)::start, Map.of());
-    Outcome outcome =
-        new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, operation -> {}, Journal.NONE)
-            .run();
+    Outcome outcome = TestRuns.of(scenario, loop, cluster).run();
     assertThat(outcome.completed()).isFalse();
     assertThat(outcome.findings()).hasSize(1);
     return outcome.findings().get(0);

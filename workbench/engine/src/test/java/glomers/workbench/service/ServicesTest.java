@@ -1,22 +1,20 @@
 package glomers.workbench.service;
 
+import static glomers.workbench.message.Packets.packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.common.protocol.MalformedMessageException;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
-import glomers.workbench.message.Packet;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.network.Network;
+import glomers.workbench.run.TestRuns;
 import glomers.workbench.scenario.Fault;
 import glomers.workbench.scenario.FaultKind;
-import glomers.workbench.scenario.Latency;
 import glomers.workbench.scenario.Link;
 import glomers.workbench.scenario.NodeNames;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -41,13 +39,7 @@ class ServicesTest {
 
   private void connect(long seed, long latency) {
     loop = EventLoop.virtual();
-    network =
-        new Network(
-            loop,
-            new Latency(latency, Latency.Distribution.CONSTANT),
-            new SplittableRandom(1),
-            Journal.NONE,
-            packet -> {});
+    network = TestRuns.network(loop, latency, Journal.NONE);
     Services.connect(network, seed, (node, kind, text) -> findings.add(kind + " " + text));
     for (String node : List.of("n0", "n1")) {
       network.connect(
@@ -284,11 +276,10 @@ class ServicesTest {
   }
 
   private void send(String node, String service, String body) {
-    String line = "{\"src\":\"" + node + "\",\"dest\":\"" + service + "\",\"body\":" + body + "}";
+    network.send(packet(node, service, body));
     try {
-      network.send(Packet.parse(line.getBytes(StandardCharsets.UTF_8)));
       loop.run();
-    } catch (MalformedMessageException | InterruptedException e) {
+    } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
   }

@@ -10,12 +10,11 @@ import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
+import glomers.workbench.run.TestRuns;
 import glomers.workbench.scenario.Challenge;
-import glomers.workbench.scenario.Latency;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -24,13 +23,7 @@ class BroadcastWorkloadTest {
 
   private final EventLoop loop = EventLoop.virtual();
   private final List<Operation> operations = new ArrayList<>();
-  private final Network network =
-      new Network(
-          loop,
-          new Latency(0, Latency.Distribution.CONSTANT),
-          new SplittableRandom(1),
-          Journal.NONE,
-          packet -> {});
+  private final Network network = TestRuns.network(loop, 0, Journal.NONE);
 
   @Test
   void after_the_maximum_number_of_operations_clients_invoke_no_more_and_it_is_reported()

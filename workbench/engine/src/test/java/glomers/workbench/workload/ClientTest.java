@@ -9,10 +9,9 @@ import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
-import glomers.workbench.scenario.Latency;
+import glomers.workbench.run.TestRuns;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -20,13 +19,7 @@ class ClientTest {
   private static final long TIMEOUT = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final EventLoop loop = EventLoop.realTime();
-  private final Network network =
-      new Network(
-          loop,
-          new Latency(0, Latency.Distribution.CONSTANT),
-          new SplittableRandom(1),
-          Journal.NONE,
-          packet -> {});
+  private final Network network = TestRuns.network(loop, 0, Journal.NONE);
 
   /** A loop that is busy with one action for so long stands for a suspended process. */
   @Test

@@ -1,20 +1,18 @@
 package glomers.workbench.workload;
 
+import static glomers.workbench.message.Packets.packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.common.protocol.MalformedMessageException;
 import glomers.workbench.history.History;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
-import glomers.workbench.scenario.Latency;
-import java.nio.charset.StandardCharsets;
+import glomers.workbench.run.TestRuns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,8 +48,7 @@ class WorkerTest {
 
   private Operation.Type end(Optional<Long> broadcast, String fields) throws Exception {
     EventLoop loop = EventLoop.virtual();
-    Latency none = new Latency(0, Latency.Distribution.CONSTANT);
-    Network network = new Network(loop, none, new SplittableRandom(1), Journal.NONE, packet -> {});
+    Network network = TestRuns.network(loop, 0, Journal.NONE);
     network.connect(
         "n0",
         (id, request) -> {
@@ -73,13 +70,7 @@ class WorkerTest {
   }
 
   private static Packet refusal(Packet request, String fields) {
-    String line =
-        "{\"src\":\"n0\",\"dest\":\"%s\",\"body\":{\"type\":\"error\",\"in_reply_to\":%s,%s}}"
-            .formatted(request.src(), request.msgId().orElseThrow(), fields);
-    try {
-      return Packet.parse(line.getBytes(StandardCharsets.UTF_8));
-    } catch (MalformedMessageException e) {
-      throw new AssertionError(e);
-    }
+    String body = "{'type':'error','in_reply_to':%s,%s}";
+    return packet("n0", request.src(), body.formatted(request.msgId().orElseThrow(), fields));
   }
 }

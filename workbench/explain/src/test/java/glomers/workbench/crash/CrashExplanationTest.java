@@ -10,15 +10,12 @@ import glomers.workbench.crash.DiskNode.Mistake;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Recordings;
 import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
-import glomers.workbench.scenario.file.MalformedScenarioException;
 import glomers.workbench.scenario.file.ScenarioFile;
 import glomers.workbench.values.Explanation;
-import glomers.workbench.values.Recording;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -163,36 +160,20 @@ class CrashExplanationTest {
   }
 
   /** The causes, if a node is asked to broadcast the value. */
-  private List<String> why(Mistake mistake, String node, String... faults) throws IOException {
+  private List<String> why(Mistake mistake, String node, String... faults) throws Exception {
     return explanations(mistake, scenario(broadcast("0 s", node), faults)).stream()
         .flatMap(value -> value.why().stream())
         .toList();
   }
 
-  private List<Explanation> explanations(Mistake mistake, Scenario scenario) throws IOException {
-    Recording recording =
-        Recording.of(
-            directory.resolve("messages.jsonl"),
-            journal ->
-                Simulation.run(
-                    scenario, () -> new DiskNode(mistake), List.of(), ended -> {}, journal));
-    return recording.explanations();
+  private List<Explanation> explanations(Mistake mistake, Scenario scenario) throws Exception {
+    return Recordings.simulate(scenario, () -> new DiskNode(mistake), directory).explanations();
   }
 
-  private Scenario scenario(String operations, String... faults) throws IOException {
-    Path file = directory.resolve("scenario.json");
-    Files.writeString(
-        file,
-        """
-        {"node-count": 2,
-         "operations": [%s],
-         "faults": [%s]}
-        """
-            .formatted(operations, String.join(", ", faults)));
-    try {
-      return ScenarioFile.read(file).scenario();
-    } catch (MalformedScenarioException e) {
-      throw new IOException(e);
-    }
+  private static Scenario scenario(String operations, String... faults) throws Exception {
+    String text =
+        "{\"node-count\": 2, \"operations\": [%s], \"faults\": [%s]}"
+            .formatted(operations, String.join(", ", faults));
+    return ScenarioFile.parse("test", text).scenario();
   }
 }

@@ -10,21 +10,21 @@ import glomers.workbench.finding.Finding;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.ExplorationResult;
 import glomers.workbench.guard.TrialStart;
-import glomers.workbench.history.Operation;
-import glomers.workbench.journal.Journal;
-import glomers.workbench.loop.EventLoop;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.Simulation;
+import glomers.workbench.run.TestRuns;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,10 +63,7 @@ class GuardedProgramTest {
           throw full;
         };
     Supplier<NodeProgram> program = load("node.log(\"got \" + value);", "");
-    assertThatThrownBy(() ->
-            Simulation.run(
-                SCENARIO, program, List.of(), each -> {}, Journal.NONE, log, EventLoop.virtual()))
-        .isSameAs(full);
+    assertThatThrownBy(() -> TestRuns.logged(SCENARIO, program, log)).isSameAs(full);
   }
 
   @ParameterizedTest
@@ -174,16 +171,10 @@ class GuardedProgramTest {
         "java.util.stream.LongStream.iterate(0, i -> i).forEach(i -> { });"
       })
   void an_abandoned_handler_ends(String loop) throws Exception {
-    simulate(
-        "String name = Thread.currentThread().getName(); Thread.currentThread().setName(\"mine\");"
-            + " try { "
-            + loop
-            + " } finally { Thread.currentThread().setName(name); }",
-        "");
-    while (Thread.getAllStackTraces().keySet().stream().anyMatch(t -> t.getName().equals("mine"))) {
-      if (Thread.interrupted()) {
-        throw new InterruptedException("it did not end"); // the timeout of this test interrupts it
-      }
+    Path ended = directory.resolve("ended");
+    simulate("try { %s } finally { new java.io.File(\"%s\").mkdir(); }".formatted(loop, ended), "");
+    while (!Files.exists(ended)) {
+      TimeUnit.MILLISECONDS.sleep(10); // the timeout of this test interrupts it
     }
   }
 
@@ -290,14 +281,7 @@ class GuardedProgramTest {
 
   private Outcome simulate(String inBroadcast, String members) throws Exception {
     log.clear();
-    return Simulation.run(
-        SCENARIO,
-        load(inBroadcast, members),
-        List.of(),
-        (Operation operation) -> {},
-        Journal.NONE,
-        (node, now, text) -> log.add(text),
-        EventLoop.virtual());
+    return TestRuns.logged(SCENARIO, load(inBroadcast, members), (_, _, text) -> log.add(text));
   }
 
   private Supplier<NodeProgram> load(String inBroadcast, String members) throws Exception {

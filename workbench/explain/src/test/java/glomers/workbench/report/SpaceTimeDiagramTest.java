@@ -3,8 +3,8 @@ package glomers.workbench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.journal.Transmission;
+import glomers.workbench.run.Recordings;
 import glomers.workbench.run.RelayNode;
-import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.CrashKind;
 import glomers.workbench.scenario.Fault;
@@ -151,7 +151,7 @@ class SpaceTimeDiagramTest {
   void a_run_without_a_broadcast_has_no_picture() throws Exception {
     Scenario scenario = ScenarioBuilder.of(Challenge.C3B).seconds(0).build();
     Path file = directory.resolve("none.svg");
-    Recording run = record(scenario, directory.resolve("none.jsonl"));
+    Recording run = Recordings.simulate(scenario, RelayNode::new, directory);
     assertThat(Pictures.write(run, Optional.empty(), "none", file)).isFalse();
     assertThat(file).doesNotExist();
   }
@@ -199,16 +199,10 @@ class SpaceTimeDiagramTest {
   }
 
   private String draw(Scenario scenario) throws Exception {
-    Recording run = record(scenario, directory.resolve("messages.jsonl"));
+    Recording run = Recordings.simulate(scenario, RelayNode::new, directory);
     Path file = directory.resolve("messages.svg");
     assertThat(Pictures.write(run, Optional.empty(), "a test", file)).isTrue();
     return Files.readString(file);
-  }
-
-  private static Recording record(Scenario scenario, Path file) throws Exception {
-    return Recording.of(
-        file,
-        journal -> Simulation.run(scenario, RelayNode::new, List.of(), operation -> {}, journal));
   }
 
   private static Scenario lostBehindCut() {

@@ -3,12 +3,11 @@ package glomers.workbench.report;
 import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.common.node.Node;
 import glomers.common.protocol.Body;
 import glomers.workbench.checker.Verdict;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.RelayNode;
-import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
@@ -37,20 +36,13 @@ class VerdictTextTest {
   }
 
   /** Keeps values in a list, and tells nobody. */
-  private static final class OwnList implements SampleProgram {
-    private final List<Long> values = new ArrayList<>();
+  private static final class OwnList extends SendsOnce {
+    OwnList() {
+      values = new ArrayList<>();
+    }
 
     @Override
-    public void start(Node node, List<String> args) {
-      node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
-      node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(values)));
-      node.on(
-          Body.Broadcast.class,
-          request -> {
-            values.add(request.body().message());
-            node.reply(request, new Body.BroadcastOk());
-          });
-    }
+    protected void send(String peer, Body.Broadcast value) {}
   }
 
   @Test

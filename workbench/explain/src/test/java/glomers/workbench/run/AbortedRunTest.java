@@ -1,20 +1,18 @@
 package glomers.workbench.run;
 
+import static glomers.workbench.message.Packets.packet;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import glomers.common.node.Node;
 import glomers.common.protocol.Body;
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,14 +31,7 @@ class AbortedRunTest {
             },
             Map.of());
     Outcome outcome =
-        new TestRun(
-                ScenarioBuilder.of(Challenge.C3A).build(),
-                EventLoop.virtual(),
-                cluster,
-                Timeouts.MAELSTROM,
-                operation -> {},
-                Journal.NONE)
-            .run();
+        TestRuns.of(ScenarioBuilder.of(Challenge.C3A).build(), EventLoop.virtual(), cluster).run();
     assertThat(outcome.findings()).hasSize(2);
     assertThat(outcome.reason().orElseThrow().message()).isEqualTo("n0 died");
   }
@@ -60,23 +51,13 @@ class AbortedRunTest {
                     }),
             Map.of(),
             Optional.of(death));
-    TestRun run =
-        new TestRun(
-            ScenarioBuilder.of(Challenge.C3A).build(),
-            loop,
-            cluster,
-            Timeouts.MAELSTROM,
-            operation -> {},
-            Journal.NONE);
+    TestRun run = TestRuns.of(ScenarioBuilder.of(Challenge.C3A).build(), loop, cluster);
     assertThat(run.run().reason()).contains(death);
   }
 
   private static Packet replyTo(Packet request) {
-    String line =
-        "{'src':'n0','dest':'%s','body':{'type':'%s_ok','in_reply_to':%s}}"
-            .formatted(request.src(), request.type(), request.msgId().getAsLong());
-    return assertDoesNotThrow(
-        () -> Packet.parse(line.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
+    String body = "{'type':'%s_ok','in_reply_to':%s}";
+    return packet("n0", request.src(), body.formatted(request.type(), request.msgId().getAsLong()));
   }
 
   @Test

@@ -2,27 +2,20 @@ package glomers.workbench.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.common.node.Node;
+import glomers.common.node.Request;
 import glomers.common.protocol.Body.Broadcast;
-import glomers.common.protocol.Body.BroadcastOk;
-import glomers.common.protocol.Body.Read;
-import glomers.common.protocol.Body.ReadOk;
-import glomers.common.protocol.Body.Topology;
-import glomers.common.protocol.Body.TopologyOk;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.cluster.SimulatedCluster;
 import glomers.workbench.correct.Variants;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.guard.ProgramGuard;
-import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
@@ -95,33 +88,23 @@ class BusyMachineTest {
             scenario,
             NodeLog.NONE,
             new ProgramGuard());
-    return new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, operation -> {}, Journal.NONE)
-        .run();
+    TestRun test = TestRuns.of(scenario, loop, cluster);
+    test.shortenRecovery();
+    return test.run();
   }
 
-  /** Sends each value to all nodes, and then uses the processor for a while. */
-  private static final class Storing implements SampleProgram {
+  /** Takes a while for each value. */
+  private static final class Storing extends SendsOnce {
     private final long busyNanos;
-    private final Set<Long> values = new LinkedHashSet<>();
 
     Storing(long busyNanos) {
       this.busyNanos = busyNanos;
     }
 
     @Override
-    public void start(Node node, List<String> args) {
-      node.on(
-          Broadcast.class,
-          request -> {
-            LockSupport.parkNanos(busyNanos);
-            values.add(request.body().message());
-            if (!node.nodeIds().contains(request.src())) {
-              node.peers().forEach(peer -> node.send(peer, request.body()));
-            }
-            node.reply(request, new BroadcastOk());
-          });
-      node.on(Read.class, request -> node.reply(request, new ReadOk(List.copyOf(values))));
-      node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
+    protected void broadcast(Request<Broadcast> request) {
+      LockSupport.parkNanos(busyNanos);
+      super.broadcast(request);
     }
   }
 }

@@ -2,12 +2,11 @@ package glomers.workbench.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.Request;
 import glomers.common.protocol.Body;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.history.Operation;
-import glomers.workbench.journal.JournalWriter;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Scenario;
@@ -19,10 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,8 +34,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 class OneClockTest {
   private static final long SLOWNESS = Scenario.seconds(3);
-  private static final Supplier<NodeProgram> FAST = () -> new Starting(Duration.ZERO);
-  private static final Supplier<NodeProgram> SLOW = () -> new Starting(Duration.ofSeconds(3));
+  private static final Supplier<NodeProgram> FAST = SendsOnce::new;
+  private static final Supplier<NodeProgram> SLOW = SlowStart::new;
   private static final Pattern SECONDS = Pattern.compile("(\\d+\\.\\d{3}) s");
 
   @TempDir private Path directory;
@@ -103,9 +100,7 @@ class OneClockTest {
             .seconds(10)
             .seed(5)
             .build();
-    try (JournalWriter journal = new JournalWriter(file())) {
-      return Simulation.run(scenario, program, List.of(), operation -> {}, journal);
-    }
+    return Recordings.simulate(scenario, program, directory).outcome();
   }
 
   private Path file() {
@@ -123,32 +118,11 @@ class OneClockTest {
         .toList();
   }
 
-  /** Sends each value to all nodes, and delays the reply to {@code topology}. */
-  private static final class Starting implements SampleProgram {
-    private final Duration time;
-    private final Set<Long> values = new LinkedHashSet<>();
-    private Node node;
-
-    private Starting(Duration time) {
-      this.time = time;
-    }
-
+  /** Delays the reply to {@code topology}. */
+  private static final class SlowStart extends SendsOnce {
     @Override
-    public void start(Node node, List<String> args) {
-      this.node = node;
-      node.on(Body.Broadcast.class, this::broadcast);
-      node.on(Body.Read.class, it -> node.reply(it, new Body.ReadOk(List.copyOf(values))));
-      node.on(
-          Body.Topology.class,
-          it -> node.runLater(time, () -> node.reply(it, new Body.TopologyOk())));
-    }
-
-    private void broadcast(Request<Body.Broadcast> request) {
-      values.add(request.body().message());
-      if (!node.peers().contains(request.src())) {
-        node.peers().forEach(peer -> node.send(peer, request.body()));
-      }
-      node.reply(request, new Body.BroadcastOk());
+    protected void topology(Request<Body.Topology> request) {
+      node.runLater(Duration.ofNanos(SLOWNESS), () -> super.topology(request));
     }
   }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.history.Operation;
-import glomers.workbench.journal.JournalWriter;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Fault;
 import glomers.workbench.scenario.FaultKind;
@@ -17,8 +16,8 @@ import glomers.workbench.scenario.Schedule;
 import glomers.workbench.scenario.ScheduledFault;
 import glomers.workbench.scenario.ScheduledOperation;
 import glomers.workbench.scenario.Topology;
-import glomers.workbench.values.Explainer;
 import glomers.workbench.values.Explanation;
+import glomers.workbench.values.Recording;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -83,15 +82,11 @@ class VerdictOfRunsTest {
   @Test
   void a_lost_value_is_explained_by_the_partition_and_the_message_that_it_lost(
       @TempDir Path directory) throws Exception {
-    Path file = directory.resolve("messages.jsonl");
-    Outcome outcome;
-    try (JournalWriter journal = new JournalWriter(file)) {
-      Scenario scenario = total().faults(FaultKind.PARTITION).seed(1).build();
-      outcome = Simulation.run(scenario, RelayNode::new, List.of(), operation -> {}, journal);
-    }
-    Explanation explanation = Explainer.explain(outcome, file).get(0);
+    Scenario scenario = total().faults(FaultKind.PARTITION).seed(1).build();
+    Recording run = Recordings.simulate(scenario, RelayNode::new, directory);
+    Explanation explanation = run.explanations().get(0);
     assertThat(explanation.outcome()).isEqualTo("lost");
-    assertThat(explanation.value()).isEqualTo(outcome.workload().lost().get(0));
+    assertThat(explanation.value()).isEqualTo(run.outcome().workload().lost().get(0));
     assertGolden("lost-in-partition", explanation.sentences());
   }
 

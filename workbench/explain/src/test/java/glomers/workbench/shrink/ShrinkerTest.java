@@ -4,18 +4,18 @@ import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import glomers.common.node.Node;
+import glomers.common.node.Request;
 import glomers.common.protocol.Body;
 import glomers.workbench.cluster.NodeLog;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.journal.Journal;
-import glomers.workbench.journal.JournalWriter;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.report.FailureNarrative;
 import glomers.workbench.run.AnswersOneRead;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Recordings;
 import glomers.workbench.run.RelayNode;
-import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.FaultKind;
@@ -27,7 +27,7 @@ import glomers.workbench.scenario.Topology;
 import glomers.workbench.shrink.Shrinker.Progress;
 import glomers.workbench.shrink.Shrinker.Shrunk;
 import glomers.workbench.text.Line;
-import glomers.workbench.values.Explainer;
+import glomers.workbench.values.Recording;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +39,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -84,27 +83,20 @@ class ShrinkerTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"LOSS", "ONE_WAY"})
-  void other_faults_that_lose_a_message_shrink_to_a_cut_too(FaultKind fault) {
-    Scenario scenario =
-        shrink(settings(8).topology(Topology.LINE).strict().faults(fault)).orElseThrow().scenario();
+  @CsvSource({"LOSS, 1", "ONE_WAY, 0"})
+  void other_faults_that_lose_a_message_shrink_to_a_cut_and_a_replacement_is_named(
+      FaultKind fault, int lines) {
+    Shrunk shrunk =
+        shrink(settings(8).topology(Topology.LINE).strict().faults(fault)).orElseThrow();
+    Scenario scenario = shrunk.scenario();
     assertThat(scenario.nodeCount()).isEqualTo(2);
     assertThat(scenario.schedule().scheduledFaults())
         .singleElement()
         .matches(timed -> timed.fault().links().size() == 1);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"LOSS, 1", "ONE_WAY, 0"})
-  void the_narrative_names_a_fault_that_the_test_did_not_have(FaultKind fault, int lines) {
-    Shrunk shrunk =
-        shrink(settings(8).topology(Topology.LINE).strict().faults(fault)).orElseThrow();
+    String replaced =
+        "The workbench replaced one of the test's faults with a simpler one (partition)";
     assertThat(FailureNarrative.of(shrunk, List.of()))
-        .filteredOn(line ->
-            line.text()
-                .contains(
-                    "The workbench replaced one of the test's faults with a simpler one"
-                        + " (partition)"))
+        .filteredOn(line -> line.text().contains(replaced))
         .hasSize(lines);
   }
 
@@ -207,11 +199,8 @@ class ShrinkerTest {
   void the_narrative_names_the_operations_the_cuts_and_the_missing_values(@TempDir Path directory)
       throws Exception {
     Shrunk shrunk = shrink(partitioned(1)).orElseThrow();
-    Path messages = directory.resolve("messages.jsonl");
-    try (JournalWriter journal = new JournalWriter(messages)) {
-      run(shrunk.scenario(), journal);
-    }
-    List<Line> story = FailureNarrative.of(shrunk, Explainer.explain(shrunk.outcome(), messages));
+    Recording run = Recordings.simulate(shrunk.scenario(), RelayNode::new, directory);
+    List<Line> story = FailureNarrative.of(shrunk, run.explanations());
     assertGolden("narrative", story.stream().map(Line::whole).toList());
   }
 
@@ -226,16 +215,11 @@ class ShrinkerTest {
             List.of());
     Scenario scenario =
         ScenarioBuilder.of(Challenge.C3B).nodes(2).seconds(8).schedule(schedule).build();
-    Path messages = directory.resolve("messages.jsonl");
-    Outcome outcome;
-    try (JournalWriter journal = new JournalWriter(messages)) {
-      outcome = Simulation.run(scenario, AnswersOneRead::new, List.of(), operation -> {}, journal);
-    }
+    Recording run = Recordings.simulate(scenario, AnswersOneRead::new, directory);
+    Outcome outcome = run.outcome();
     Failure failure = Failure.of(outcome);
     assertThat(
-            FailureNarrative.of(
-                    new Shrunk(outcome, failure, List.of(), 1),
-                    Explainer.explain(outcome, messages))
+            FailureNarrative.of(new Shrunk(outcome, failure, List.of(), 1), run.explanations())
                 .stream()
                 .map(Line::whole)
                 .map(String::strip))
@@ -268,11 +252,7 @@ class ShrinkerTest {
   }
 
   private static Outcome run(Scenario scenario) {
-    return run(scenario, Journal.NONE);
-  }
-
-  private static Outcome run(Scenario scenario, Journal journal) {
-    return run(scenario, journal, EventLoop.virtual());
+    return run(scenario, Journal.NONE, EventLoop.virtual());
   }
 
   private static Outcome run(Scenario scenario, Journal journal, EventLoop loop) {
@@ -288,23 +268,11 @@ class ShrinkerTest {
   }
 
   /** Wrong: it acknowledges its second value when the client is gone. */
-  private static final class AnswersOnceTooLate implements SampleProgram {
-    private final List<Long> values = new ArrayList<>();
-
+  private static final class AnswersOnceTooLate extends SendsOnce {
     @Override
-    public void start(Node node, List<String> args) {
-      node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
-      node.on(
-          Body.Broadcast.class,
-          request -> {
-            values.add(request.body().message());
-            if (!node.peers().contains(request.src())) {
-              node.peers().forEach(peer -> node.send(peer, request.body()));
-            }
-            Duration delay = Duration.ofSeconds(values.size() == 2 ? 6 : 0);
-            node.runLater(delay, () -> node.reply(request, new Body.BroadcastOk()));
-          });
-      node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(values)));
+    protected void reply(Request<?> request, Body body) {
+      boolean isLate = body instanceof Body.BroadcastOk && values.size() == 2;
+      node.runLater(Duration.ofSeconds(isLate ? 6 : 0), () -> super.reply(request, body));
     }
   }
 }

@@ -3,16 +3,9 @@ package glomers.workbench.trace;
 import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.Source;
-import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.run.Outcome;
-import glomers.workbench.run.Simulation;
-import glomers.workbench.scenario.file.ScenarioFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -159,9 +152,12 @@ class RetryRoundTest {
           """)
   void the_round_shows_the_mistake_once_and_marks_no_line(String mistake, String row)
       throws Exception {
-    assertThat(text(mistake, STRICT)).containsOnlyOnce(row).doesNotContain("(lost)", " times)");
+    Trace trace = trace(mistake, STRICT).orElseThrow();
+    assertThat(String.join("\n", trace.lines(120)))
+        .containsOnlyOnce(row)
+        .doesNotContain("(lost)", " times)");
     assertThat(text(mistake, REPLIES_LOST)).containsOnlyOnce(row).doesNotContain("(lost)");
-    assertThat(trace(mistake, STRICT).orElseThrow().mark()).isEmpty();
+    assertThat(trace.mark()).isEmpty();
   }
 
   @Test
@@ -275,10 +271,6 @@ class RetryRoundTest {
         {'node-count': 2, %s, 'operations': [
           {'at': '0 s', 'node': 'n0', 'broadcast': 100}, {'at': '0 s', 'node': 'n0', 'broadcast': 101}]}
         """;
-    Path file = Files.createTempFile(directory, "scenario", ".json");
-    Files.writeString(file, scenario.formatted(settings).replace('\'', '"'));
-    Outcome outcome = Simulation.run(ScenarioFile.read(file).scenario(), program, mistake);
-    JavaProject project = JavaProject.of(directory);
-    return Tracer.of(SystemUnderTest.simulated(project, program, List.of(mistake)), outcome);
+    return Traced.of(program, mistake, Traced.scenario(scenario.formatted(settings))).trace();
   }
 }

@@ -4,17 +4,10 @@ import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.Source;
-import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.run.Outcome;
-import glomers.workbench.run.Simulation;
-import glomers.workbench.scenario.file.ScenarioFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -143,7 +136,7 @@ class StormLapTest {
   @Test
   void a_value_goes_round_nodes_that_already_have_it_and_the_lap_replaces_the_guess()
       throws Exception {
-    Traced echo = Traced.of("echo", 3);
+    Traced echo = storm("echo", 3);
     assertGolden("echo", echo.text() + "\n");
     assertThat(echo.text().split("returns false: nothing is new", -1)).hasSize(5);
     assertThat(echo.text()).endsWith(BY_MESSAGES).doesNotContain("from a client");
@@ -153,12 +146,12 @@ class StormLapTest {
 
   @Test
   void a_comparison_by_reference_is_shown_with_its_equal_operands() throws Exception {
-    assertThat(Traced.of("reference", 2).text()).contains("!= new String(next()) (n1 vs n1)");
+    assertThat(storm("reference", 2).text()).contains("!= new String(next()) (n1 vs n1)");
   }
 
   @Test
   void without_a_timer_there_is_no_advice_to_wait() throws Exception {
-    Traced pingPong = Traced.of("ping-pong", 2);
+    Traced pingPong = storm("ping-pong", 2);
     assertThat(pingPong.text()).contains("sends ask", "sends tell 100").endsWith(BY_MESSAGES);
     assertThat(pingPong.original()).contains(WAIT);
     assertThat(pingPong.reworded()).doesNotContain(WAIT);
@@ -166,7 +159,7 @@ class StormLapTest {
 
   @Test
   void a_fast_timer_is_shown_with_its_line_and_keeps_the_advice_to_wait() throws Exception {
-    Traced fast = Traced.of("fast", 2);
+    Traced fast = storm("fast", 2);
     assertThat(fast.text())
         .contains(lineOf("ofMillis(1), () -> fast") + "  sets timer")
         .endsWith("A timer triggers the next message.");
@@ -176,7 +169,7 @@ class StormLapTest {
   @Test
   void a_lap_of_timers_leaves_the_guess_standing_if_the_sender_keeps_receiving_the_value()
       throws Exception {
-    Traced refills = Traced.of("refills", 3);
+    Traced refills = storm("refills", 3);
     assertThat(refills.text()).endsWith("A timer triggers the next message.");
     assertThat(refills.reworded()).endsWith("a node passes on a value that it already had");
   }
@@ -184,57 +177,56 @@ class StormLapTest {
   @Test
   void a_sender_that_ignores_the_values_that_it_receives_is_not_suspected_of_relaying_them()
       throws Exception {
-    Traced both = Traced.of("all fast", 2);
+    Traced both = storm("all fast", 2);
     assertThat(both.original()).contains("already had");
     assertThat(both.reworded()).doesNotContain("already had");
   }
 
   @Test
   void the_lap_says_why_an_rpc_failed_although_the_library_logs_that_only_once() throws Exception {
-    assertThat(Traced.of("wrong reply", 2).text())
+    assertThat(storm("wrong reply", 2).text())
         .contains("an RPC fails because it expects beat, but n1 replied with");
   }
 
   @Test
   void timers_that_multiply_are_counted() throws Exception {
-    Traced every = Traced.of("every", 2);
+    Traced every = storm("every", 2);
     assertThat(every.text()).endsWith("In this lap, one timer fires, and two are set.");
     assertThat(every.reworded()).contains("sped up").doesNotContain("Perhaps");
   }
 
   @Test
   void a_cancelled_timer_does_not_count_as_growth() throws Exception {
-    assertThat(Traced.of("cancels", 2).text()).endsWith("A timer triggers the next message.");
+    assertThat(storm("cancels", 2).text()).endsWith("A timer triggers the next message.");
   }
 
   @Test
   void a_slow_timer_that_does_not_multiply_in_its_lap_leaves_the_guess_standing() throws Exception {
-    Traced slow = Traced.of("more timers", 2);
+    Traced slow = storm("more timers", 2);
     assertThat(slow.text()).endsWith("A timer triggers the next message.");
     assertThat(slow.reworded()).isEqualTo(slow.original()).containsPattern("sped up|usual cause");
   }
 
   @Test
   void a_storm_within_one_handler_has_no_lap_but_its_log_is_shown() throws Exception {
-    Traced burst = Traced.of("burst", 2);
+    Traced burst = storm("burst", 2);
     assertThat(burst.text()).contains("logs \"sent\"").doesNotContain("triggers");
   }
 
   @Test
   void a_timeout_is_not_called_a_timer() throws Exception {
-    assertThat(Traced.of("timeout", 2).text())
-        .endsWith("An RPC's timeout triggers the next message.");
+    assertThat(storm("timeout", 2).text()).endsWith("An RPC's timeout triggers the next message.");
   }
 
   @Test
   void a_heartbeat_is_never_shown_as_the_storm() throws Exception {
-    assertThat(Traced.of("fast, heartbeat", 2).text()).contains("tell 100").doesNotContain("beat");
-    assertThat(Traced.of("late, heartbeat", 2).trace()).isEmpty();
+    assertThat(storm("fast, heartbeat", 2).text()).contains("tell 100").doesNotContain("beat");
+    assertThat(storm("late, heartbeat", 2).trace()).isEmpty();
   }
 
   @Test
   void a_long_lap_keeps_its_two_ends_and_says_what_it_omits() throws Exception {
-    Traced ring = Traced.of("ring", 9);
+    Traced ring = storm("ring", 9);
     assertThat(ring.text()).contains("… 5 events omitted, on n").contains(BY_MESSAGES);
     List<Trace.Passage> shown = ring.trace().orElseThrow().shownPassages(120);
     assertThat(shown.get(0).node()).isEqualTo(shown.get(shown.size() - 1).node());
@@ -245,29 +237,12 @@ class StormLapTest {
     return PROGRAM.substring(0, PROGRAM.indexOf(code)).lines().count();
   }
 
-  private record Traced(Outcome outcome, Optional<Trace> trace) {
-    static Traced of(String mistake, int nodes) throws Exception {
-      String scenario =
-          "{'node-count': %d, 'strict': true, 'operations': [{'at': '0 s', 'node': 'n0', 'broadcast': 100}]}";
-      Path file = Files.createTempFile(directory, "scenario", ".json");
-      Files.writeString(file, scenario.formatted(nodes).replace('\'', '"'));
-      Outcome outcome = Simulation.run(ScenarioFile.read(file).scenario(), program, mistake);
-      assertThat(outcome.abortedBy().orElseThrow().what()).isEqualTo(FindingKind.MESSAGE_STORM);
-      JavaProject project = JavaProject.of(directory);
-      SystemUnderTest system = SystemUnderTest.simulated(project, program, List.of(mistake));
-      return new Traced(outcome, Tracer.of(system, outcome));
-    }
-
-    String text() {
-      return String.join("\n", trace.orElseThrow().lines(120));
-    }
-
-    String original() {
-      return outcome.abortedBy().orElseThrow().message();
-    }
-
-    String reworded() {
-      return trace.orElseThrow().reword(outcome.abortedBy().orElseThrow()).message();
-    }
+  private static Traced storm(String mistake, int nodes) throws Exception {
+    String scenario =
+        "{'node-count': %d, 'strict': true, 'operations': [{'at': '0 s', 'node': 'n0', 'broadcast': 100}]}";
+    Traced traced = Traced.of(program, mistake, Traced.scenario(scenario.formatted(nodes)));
+    assertThat(traced.outcome().abortedBy().orElseThrow().what())
+        .isEqualTo(FindingKind.MESSAGE_STORM);
+    return traced;
   }
 }

@@ -4,11 +4,9 @@ import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import glomers.workbench.program.Compilation;
 import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
-import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.Source;
 import glomers.workbench.program.SourceFile;
 import glomers.workbench.program.SystemUnderTest;
@@ -19,7 +17,6 @@ import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Schedule;
 import glomers.workbench.scenario.ScheduledOperation;
-import glomers.workbench.scenario.file.ScenarioFile;
 import glomers.workbench.trace.Trace.Mark;
 import glomers.workbench.trace.Trace.Row;
 import glomers.workbench.trace.Trace.Rule;
@@ -159,10 +156,8 @@ class TracerTest {
   }
 
   private static LoadedProgram compiled(Path directory, String text) throws Exception {
-    Files.writeString(directory.resolve("Mine.java"), text);
     Files.writeString(directory.resolve("Outbox.java"), OUTBOX);
-    Compilation compiled = ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
-    return LoadedProgram.load((Compiled) compiled);
+    return Source.load(directory, text);
   }
 
   @ParameterizedTest
@@ -462,25 +457,20 @@ class TracerTest {
 
   private static Optional<Trace> trace(LoadedProgram program, String mistake, Scenario scenario)
       throws Exception {
-    Outcome outcome = Simulation.run(scenario, program, mistake);
-    JavaProject project = JavaProject.of(directory);
-    return Tracer.of(SystemUnderTest.simulated(project, program, List.of(mistake)), outcome);
+    return Traced.of(program, mistake, scenario).trace();
   }
 
   private static Scenario scenario(String fault) throws Exception {
     String written =
         fault.equals("crash")
-            ? "\"fault\": \"crash\", \"from\": \"0.1 s\", \"to\": \"0.2 s\", \"nodes\": [\"n0\"]"
-            : "\"fault\": \"partition\", \"from\": \"0 s\", \"to\": \"%s s\", \"cut\": [\"n0 -> n1\"]"
+            ? "'fault': 'crash', 'from': '0.1 s', 'to': '0.2 s', 'nodes': ['n0']"
+            : "'fault': 'partition', 'from': '0 s', 'to': '%s s', 'cut': ['n0 -> n1']"
                 .formatted(fault.substring("cut ".length()));
-    Path file = Files.createTempFile(directory, "scenario", ".json");
-    Files.writeString(
-        file,
+    return Traced.scenario(
         """
-        {"node-count": 2, "operations": [{"at": "0 s", "node": "n0", "broadcast": 100}],
-         "faults": [{%s}]}
+        {'node-count': 2, 'operations': [{'at': '0 s', 'node': 'n0', 'broadcast': 100}],
+         'faults': [{%s}]}
         """
             .formatted(written));
-    return ScenarioFile.read(file).scenario();
   }
 }

@@ -3,13 +3,13 @@ package glomers.workbench.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
-import glomers.common.node.NodeProgram;
 import glomers.common.protocol.Body;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.page.ShownMessages;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.SpaceTimeDiagram;
 import glomers.workbench.run.Outcome;
-import glomers.workbench.run.Simulation;
+import glomers.workbench.run.Recordings;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,45 +29,31 @@ class LittleRoomTest {
   @TempDir Path directory;
 
   /** Sends its whole set in a random order, with a number that is not a value. */
-  private static final class Gossiper implements NodeProgram {
+  private static final class Gossiper extends SendsOnce {
     record Gossip(long nonce, List<Long> values) implements Body {}
 
-    private final Set<Long> seen = new TreeSet<>();
-
     @Override
-    public String name() {
-      return "gossiper";
+    public void start(Node started, List<String> args) {
+      super.start(started, args);
+      node.on(Gossip.class, request -> values.addAll(request.body().values()));
+      node.every(Duration.ofSeconds(1), () -> node.peers().forEach(this::gossip));
     }
 
     @Override
-    public void start(Node node, List<String> args) {
-      node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
-      node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(List.copyOf(seen))));
-      node.on(Gossip.class, request -> seen.addAll(request.body().values()));
-      node.on(
-          Body.Broadcast.class,
-          request -> {
-            seen.add(request.body().message());
-            node.reply(request, new Body.BroadcastOk());
-          });
-      node.every(Duration.ofSeconds(1), () -> node.peers().forEach(peer -> gossip(node, peer)));
-    }
+    protected void send(String peer, Body.Broadcast value) {}
 
-    private void gossip(Node node, String peer) {
+    private void gossip(String peer) {
       long nonce = node.random().nextLong();
-      List<Long> values = new ArrayList<>(seen);
-      Collections.shuffle(values, new Random(nonce));
-      node.send(peer, new Gossip(nonce, values));
+      List<Long> shuffled = new ArrayList<>(values);
+      Collections.shuffle(shuffled, new Random(nonce));
+      node.send(peer, new Gossip(nonce, shuffled));
     }
   }
 
   @Test
   void a_run_gets_the_same_answers_whether_or_not_its_numbers_fit_into_memory() throws Exception {
     Scenario scenario = ScenarioBuilder.of(Challenge.C3C).seed(1).build();
-    Recording run =
-        Recording.of(
-            directory.resolve("messages.jsonl"),
-            journal -> Simulation.run(scenario, Gossiper::new, List.of(), call -> {}, journal));
+    Recording run = Recordings.simulate(scenario, Gossiper::new, directory);
 
     String inMemory = answers(run, 1 << 24);
 

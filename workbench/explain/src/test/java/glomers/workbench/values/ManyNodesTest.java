@@ -3,11 +3,10 @@ package glomers.workbench.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.protocol.Body;
+import glomers.workbench.run.Recordings;
 import glomers.workbench.run.SampleProgram;
-import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.file.ScenarioFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,11 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An explanation names the nodes that it does not describe one by one. */
 class ManyNodesTest {
-  private static final String SCENARIO =
-      """
-      {"node-count": 8, "operations": [{"at": "0.1 s", "node": "n0", "broadcast": 100}], "faults": [%s]}
-      """;
-
   @TempDir private Path directory;
 
   record Gossip(long value) implements Body {}
@@ -34,8 +28,10 @@ class ManyNodesTest {
   @Test
   void those_that_it_was_sent_to_in_vain() throws Exception {
     List<String> links = IntStream.range(1, 8).mapToObj(i -> "\"n0 -> n" + i + "\"").toList();
-    String cut = "{\"fault\": \"partition\", \"from\": \"0 s\", \"to\": \"1 s\", \"cut\": %s}";
-    assertThat(explanation(cut.formatted(links)))
+    String cut =
+        "{\"fault\": \"partition\", \"from\": \"0 s\", \"to\": \"1 s\", \"cut\": %s}"
+            .formatted(links);
+    assertThat(explanation(cut))
         .filteredOn(it -> it.startsWith("n0 sent it"))
         .singleElement()
         .asString()
@@ -44,8 +40,12 @@ class ManyNodesTest {
 
   /** The program sends each value to each peer twice, and stores nothing. */
   private List<String> explanation(String faults) throws Exception {
-    Path file = Files.writeString(directory.resolve("scenario.json"), SCENARIO.formatted(faults));
-    Scenario scenario = ScenarioFile.read(file).scenario();
+    String text =
+        """
+        {"node-count": 8, "operations": [{"at": "0.1 s", "node": "n0", "broadcast": 100}], "faults": [%s]}
+        """
+            .formatted(faults);
+    Scenario scenario = ScenarioFile.parse("test", text).scenario();
     var program =
         SampleProgram.stateless((node, args) -> {
           node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
@@ -61,10 +61,6 @@ class ManyNodesTest {
                 }
               });
         });
-    Recording run =
-        Recording.of(
-            directory.resolve("messages.jsonl"),
-            journal -> Simulation.run(scenario, program, List.of(), it -> {}, journal));
-    return run.explanations().get(0).sentences();
+    return Recordings.simulate(scenario, program, directory).explanations().get(0).sentences();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
 import glomers.common.node.NodeRuntime;
+import glomers.common.node.Request;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
@@ -14,19 +15,19 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.process.ProcessCluster;
 import glomers.workbench.diagnosis.DiagnosedCluster;
-import glomers.workbench.journal.Journal;
-import glomers.workbench.journal.JournalWriter;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Recordings;
 import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -65,18 +66,9 @@ class ThrownExceptionTest {
   @Test
   void a_timer_task_that_ended_is_named_with_the_values_that_it_did_not_send_again()
       throws Exception {
-    Path journal = directory.resolve("messages.jsonl");
-    Outcome outcome;
-    try (JournalWriter writer = new JournalWriter(journal)) {
-      outcome =
-          Simulation.run(
-              ScenarioBuilder.of(Challenge.C3C).seed(1).build(),
-              RemovesWhileItSends::new,
-              List.of(),
-              operation -> {},
-              writer);
-    }
-    List<Explanation> explanations = Explainer.explain(outcome, journal);
+    Scenario scenario = ScenarioBuilder.of(Challenge.C3C).seed(1).build();
+    List<Explanation> explanations =
+        Recordings.simulate(scenario, RemovesWhileItSends::new, directory).explanations();
     assertThat(explanations).extracting(Explanation::outcome).contains("lost");
     assertThat(explanations)
         .filteredOn(explanation -> explanation.outcome().equals("lost"))
@@ -93,24 +85,11 @@ class ThrownExceptionTest {
   void it_is_a_finding_even_if_the_test_is_valid() throws Exception {
     SampleProgram throwing =
         (node, args) -> {
-          List<Long> values = new ArrayList<>();
-          node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
-          node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(values)));
-          node.on(
-              Broadcast.class,
-              request -> {
-                values.add(request.body().message());
-                node.reply(request, new BroadcastOk());
-              });
+          new SendsOnce().start(node, args);
           node.runLater(Duration.ofSeconds(1), ThrownExceptionTest::fail);
         };
     Outcome outcome =
-        Simulation.run(
-            ScenarioBuilder.of(Challenge.C3A).seed(1).build(),
-            () -> throwing,
-            List.of(),
-            operation -> {},
-            Journal.NONE);
+        Simulation.run(ScenarioBuilder.of(Challenge.C3A).seed(1).build(), () -> throwing);
     assertThat(outcome.verdict()).isEqualTo(Verdict.VALID);
     assertThat(outcome.findings())
         .singleElement()
@@ -124,31 +103,25 @@ class ThrownExceptionTest {
   }
 
   /** Wrong: its timer task removes values from the map that it walks through. */
-  private static final class RemovesWhileItSends implements SampleProgram {
+  private static final class RemovesWhileItSends extends SendsOnce {
     private static final Duration INTERVAL = Duration.ofMillis(300);
 
-    private final Set<Long> values = new LinkedHashSet<>();
     private final Map<Long, Set<String>> unacked = new LinkedHashMap<>();
-    private Node node;
 
     @Override
-    public void start(Node node, List<String> args) {
-      this.node = node;
-      node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
-      node.on(
-          Body.Read.class,
-          request -> node.reply(request, new Body.ReadOk(new ArrayList<>(values))));
-      node.on(
-          Broadcast.class,
-          request -> {
-            long value = request.body().message();
-            if (values.add(value)) {
-              unacked.put(value, new LinkedHashSet<>(node.peers()));
-              node.peers().forEach(peer -> send(value, peer));
-            }
-            node.reply(request, new BroadcastOk());
-          });
+    public void start(Node started, List<String> args) {
+      super.start(started, args);
       node.runLater(INTERVAL, this::resend);
+    }
+
+    @Override
+    protected void broadcast(Request<Broadcast> request) {
+      long value = request.body().message();
+      if (values.add(value)) {
+        unacked.put(value, new LinkedHashSet<>(node.peers()));
+        node.peers().forEach(peer -> attempt(value, peer));
+      }
+      reply(request, new BroadcastOk());
     }
 
     @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // the mistake that is explained
@@ -157,12 +130,12 @@ class ThrownExceptionTest {
         if (entry.getValue().isEmpty()) {
           unacked.remove(entry.getKey());
         }
-        entry.getValue().forEach(peer -> send(entry.getKey(), peer));
+        entry.getValue().forEach(peer -> attempt(entry.getKey(), peer));
       }
       node.runLater(INTERVAL, this::resend);
     }
 
-    private void send(long value, String peer) {
+    private void attempt(long value, String peer) {
       node.rpc(peer, new Broadcast(value), BroadcastOk.class, Duration.ofSeconds(1))
           .thenAccept(ok -> unacked.getOrDefault(value, new LinkedHashSet<>()).remove(peer));
     }

@@ -1,5 +1,6 @@
 package glomers.workbench.run.storm;
 
+import static glomers.workbench.message.Packets.packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.protocol.Body;
@@ -15,7 +16,6 @@ import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Schedule;
 import glomers.workbench.scenario.ScheduledFault;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -68,12 +68,9 @@ class MessageStormDetectorTest {
   @CsvSource({"values, [], false", "values, [3], false", "count, 3, false", "value, 3, true"})
   void only_a_message_of_one_value_is_said_to_be_passed_on(
       String field, String json, boolean isSaid) throws Exception {
-    String line = "{'src':'n%s','dest':'n%s','body':{'type':'all','msg_id':1,'%s':%s}}";
+    String body = "{'type':'all','msg_id':1,'%s':%s}".formatted(field, json);
     for (int i = 0; i < 6000 && storm.isEmpty(); i++) {
-      String text = line.formatted(i % 2, 1 - i % 2, field, json).replace('\'', '"');
-      Packet packet = Packet.parse(text.getBytes(StandardCharsets.UTF_8));
-      sent(packet);
-      watch.delivering(packet, now);
+      deliver(packet("n" + i % 2, "n" + (1 - i % 2), body));
     }
     assertThat(storm.orElseThrow()).contains("The link n0 -> n1 carried it");
     assertThat(storm.orElseThrow().contains("The usual cause")).isEqualTo(isSaid);
@@ -141,10 +138,7 @@ class MessageStormDetectorTest {
     for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
       for (List<String> link : List.of(List.of("n0", "n1"), List.of("n1", "n0"))) {
         sent(Packet.of(Message.request(link.get(0), link.get(1), i, new Body.Broadcast(3))));
-        Packet reply =
-            Packet.of(Message.reply(link.get(1), link.get(0), i, new Body.BroadcastOk()));
-        sent(reply);
-        watch.delivering(reply, now);
+        deliver(Packet.of(Message.reply(link.get(1), link.get(0), i, new Body.BroadcastOk())));
       }
     }
     assertThat(storm.orElseThrow())
@@ -160,10 +154,7 @@ class MessageStormDetectorTest {
     List<List<String>> links = List.of(List.of("n0", "n1"), List.of("n1", "n0"));
     for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
       for (List<String> link : links) {
-        Packet packet =
-            Packet.of(Message.request(link.get(0), link.get(1), i, new Body.Broadcast(3)));
-        sent(packet);
-        watch.delivering(packet, now);
+        deliver(Packet.of(Message.request(link.get(0), link.get(1), i, new Body.Broadcast(3))));
       }
       for (List<String> link : answerIsLast ? links : List.<List<String>>of()) {
         watch.delivering(
@@ -177,9 +168,7 @@ class MessageStormDetectorTest {
   void who_acknowledges_what_another_node_sends_without_end_is_not_to_blame() {
     for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
       send("n0", "n1", i % 1500);
-      Packet seen = Packet.of(Message.send("n1", "n0", new Body.BroadcastOk()));
-      sent(seen);
-      watch.delivering(seen, now);
+      acknowledge("n1", "n0");
     }
     assertThat(node).isEqualTo("n0");
     assertThat(storm.orElseThrow())
@@ -221,9 +210,7 @@ class MessageStormDetectorTest {
   }
 
   private void acknowledge(String src, String dest) {
-    Packet packet = Packet.of(Message.send(src, dest, new Body.BroadcastOk()));
-    sent(packet);
-    watch.delivering(packet, now);
+    deliver(Packet.of(Message.send(src, dest, new Body.BroadcastOk())));
   }
 
   /** Each node sends all its values again, a hundred times a second. */
@@ -235,9 +222,7 @@ class MessageStormDetectorTest {
       for (int value = 0; value < values; value++) {
         for (List<String> link : List.of(List.of("n0", "n1"), List.of("n1", "n0"))) {
           send(link.get(0), link.get(1), value);
-          Packet seen = Packet.of(Message.send(link.get(1), link.get(0), new Body.BroadcastOk()));
-          sent(seen);
-          watch.delivering(seen, now);
+          acknowledge(link.get(1), link.get(0));
         }
       }
     }
@@ -378,9 +363,7 @@ class MessageStormDetectorTest {
           """)
   void the_cause_of_a_loop_follows_from_what_the_message_carries(String body, String ending) {
     for (int i = 0; i < 3000 && storm.isEmpty(); i++) {
-      Packet packet = Packet.of("n" + i % 2, "n" + (i + 1) % 2, JsonMapper.shared().readTree(body));
-      sent(packet);
-      watch.delivering(packet, now);
+      deliver(Packet.of("n" + i % 2, "n" + (i + 1) % 2, JsonMapper.shared().readTree(body)));
     }
     assertThat(storm.orElseThrow()).endsWith(ending);
   }
@@ -473,7 +456,10 @@ class MessageStormDetectorTest {
   }
 
   private void send(String src, String dest, long value) {
-    Packet packet = Packet.of(Message.send(src, dest, new Body.Broadcast(value)));
+    deliver(Packet.of(Message.send(src, dest, new Body.Broadcast(value))));
+  }
+
+  private void deliver(Packet packet) {
     sent(packet);
     watch.delivering(packet, now);
   }

@@ -1,6 +1,6 @@
 package glomers.workbench.run.storm;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static glomers.workbench.message.Packets.packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.message.Packet;
@@ -15,7 +15,7 @@ class RetransmissionsTest {
   private double seconds;
 
   @Test
-  void two_recurring_messages_are_retransmissions_whatever_their_ids() throws Exception {
+  void two_recurring_messages_are_retransmissions_whatever_their_ids() {
     for (int i = 0; i < 3; i++, seconds += 3) {
       send("n0", "n1", "{'type':'broadcast','msg_id':" + i + ",'message':1}");
       send("n0", "n1", "{'message':2,'type':'broadcast','msg_id':'x" + i + "'}");
@@ -44,7 +44,7 @@ class RetransmissionsTest {
           'from':'n0'    | {'type':'ack'}                      | . Meanwhile, n1 sent n0 {'type':'ack'}
           'from':'n0'    |                                     | . These messages have no msg_id, and n1 sent nothing back
           """)
-  void what_came_back_is_quoted(String field, String answers, String expected) throws Exception {
+  void what_came_back_is_quoted(String field, String answers, String expected) {
     for (int id = 0; id < 32; id++) {
       int round = id / 2;
       seconds = round * 0.5;
@@ -61,7 +61,7 @@ class RetransmissionsTest {
   }
 
   @Test
-  void an_answer_may_still_come_until_the_request_has_arrived_and_is_sent_again() throws Exception {
+  void an_answer_may_still_come_until_the_request_has_arrived_and_is_sent_again() {
     repeatUntilFollowed();
     arrive("n0", "n1", "{'type':'tell','msg_id':300,'value':1}");
     assertThat(response()).isEmpty();
@@ -70,7 +70,7 @@ class RetransmissionsTest {
   }
 
   @Test
-  void a_request_that_has_not_arrived_is_not_called_unanswered() throws Exception {
+  void a_request_that_has_not_arrived_is_not_called_unanswered() {
     repeatUntilFollowed();
     resendAfter(0.5);
     assertThat(response()).isEmpty();
@@ -78,8 +78,7 @@ class RetransmissionsTest {
 
   @ParameterizedTest
   @CsvSource({"0.07, false", "0.07, true", "1.20, true"})
-  void a_late_reply_is_a_possible_cause_beside_a_relay(String delay, boolean getsCopy)
-      throws Exception {
+  void a_late_reply_is_a_possible_cause_beside_a_relay(String delay, boolean getsCopy) {
     repeatUntilFollowed();
     arrive("n0", "n1", "{'type':'tell','msg_id':300,'value':1}");
     if (getsCopy) {
@@ -96,8 +95,7 @@ class RetransmissionsTest {
   }
 
   @Test
-  void a_slow_reply_has_its_delay_and_a_peer_that_also_retries_suggests_no_relay()
-      throws Exception {
+  void a_slow_reply_has_its_delay_and_a_peer_that_also_retries_suggests_no_relay() {
     repeatUntilFollowed();
     arrive("n0", "n1", "{'type':'tell','msg_id':300,'value':1}");
     deliver("n1", "n0", "{'type':'tell','msg_id':7,'value':1}");
@@ -109,7 +107,7 @@ class RetransmissionsTest {
 
   /** The copies share an id, so the records don't show whether the reply is late. */
   @Test
-  void a_sender_that_also_got_its_own_message_hears_of_both_causes() throws Exception {
+  void a_sender_that_also_got_its_own_message_hears_of_both_causes() {
     for (int round = 0; round < 16; round++, seconds += 0.5) {
       for (int value = 1; value <= 2; value++) {
         deliver("n0", "n1", "{'type':'tell','msg_id':%s,'value':%1$s}".formatted(value));
@@ -121,7 +119,7 @@ class RetransmissionsTest {
   }
 
   @Test
-  void a_delayed_acknowledgement_is_quoted_instead_of_an_earlier_heartbeat() throws Exception {
+  void a_delayed_acknowledgement_is_quoted_instead_of_an_earlier_heartbeat() {
     repeatUntilFollowed();
     arrive("n0", "n1", "{'type':'tell','msg_id':300,'value':1}");
     seconds += 0.1;
@@ -132,7 +130,7 @@ class RetransmissionsTest {
 
   /** The acknowledgements, which have no in_reply_to, are seen first. */
   @Test
-  void who_sends_again_is_named_and_not_who_acknowledges() throws Exception {
+  void who_sends_again_is_named_and_not_who_acknowledges() {
     for (int i = 0; i < 16; i++, seconds += 0.5) {
       for (int value = 1; value <= 2; value++) {
         String told = "{'type':'tell','value':" + value + "}";
@@ -150,7 +148,7 @@ class RetransmissionsTest {
   }
 
   @Test
-  void acknowledgements_that_a_timer_delays_are_not_taken_for_the_retries() throws Exception {
+  void acknowledgements_that_a_timer_delays_are_not_taken_for_the_retries() {
     for (int i = 0; i < 16; i++, seconds += 0.1) {
       deliver("n0", "n1", "{'type':'tell','value':1}");
       deliver("n0", "n1", "{'type':'tell','value':2}");
@@ -164,7 +162,7 @@ class RetransmissionsTest {
   }
 
   @Test
-  void one_recurring_message_may_be_a_heartbeat() throws Exception {
+  void one_recurring_message_may_be_a_heartbeat() {
     for (int i = 0; i < 100; i++, seconds++) {
       send("n0", "n1", "{'type':'state','values':[1,2]}");
       send("n0", "n2", "{'type':'state','values':[1,3]}");
@@ -173,7 +171,7 @@ class RetransmissionsTest {
   }
 
   @Test
-  void messages_of_two_types_in_turn_may_be_a_heartbeat_and_gossip() throws Exception {
+  void messages_of_two_types_in_turn_may_be_a_heartbeat_and_gossip() {
     for (int i = 0; i < 100; i++, seconds++) {
       send("n0", "n1", "{'type':'alive'}");
       send("n0", "n1", "{'type':'state','values':[1,2]}");
@@ -183,7 +181,7 @@ class RetransmissionsTest {
   }
 
   @Test
-  void a_growing_state_is_not_a_retransmission() throws Exception {
+  void a_growing_state_is_not_a_retransmission() {
     for (int value = 0; value < 100; value++) {
       for (int again = 0; again < 5; again++, seconds++) {
         send("n0", "n1", "{'type':'state','upto':" + value + "}");
@@ -193,7 +191,7 @@ class RetransmissionsTest {
   }
 
   @Test
-  void messages_with_a_counter_and_replies_are_not_retransmissions() throws Exception {
+  void messages_with_a_counter_and_replies_are_not_retransmissions() {
     for (int i = 0; i < 100; i++, seconds++) {
       send("n0", "n1", "{'type':'gossip','round':" + i + ",'values':[1]}");
       send("n0", "n1", "{'type':'got','in_reply_to':7,'value':1}");
@@ -203,7 +201,7 @@ class RetransmissionsTest {
   }
 
   @Test
-  void messages_that_recur_at_long_intervals_are_retransmissions() throws Exception {
+  void messages_that_recur_at_long_intervals_are_retransmissions() {
     for (int again = 0; again < 3; again++) {
       assertThat(retransmissions.found()).isEmpty();
       send("n0", "n1", "{'type':'broadcast','message':1}");
@@ -214,8 +212,7 @@ class RetransmissionsTest {
   }
 
   @Test
-  void retries_are_no_endless_retransmission_while_an_acknowledgement_may_be_on_its_way()
-      throws Exception {
+  void retries_are_no_endless_retransmission_while_an_acknowledgement_may_be_on_its_way() {
     for (seconds = 0; seconds < 6; seconds += 0.5) {
       send("n0", "n1", "{'type':'broadcast','message':1}");
       send("n0", "n1", "{'type':'broadcast','message':2}");
@@ -224,7 +221,7 @@ class RetransmissionsTest {
   }
 
   /** Repeats two messages for six seconds. The last copy of the first has the id 300. */
-  private void repeatUntilFollowed() throws Exception {
+  private void repeatUntilFollowed() {
     for (int round = 0; round <= 12; round++) {
       seconds = round * 0.5;
       send("n0", "n1", "{'type':'tell','msg_id':" + (288 + round) + ",'value':1}");
@@ -232,7 +229,7 @@ class RetransmissionsTest {
     }
   }
 
-  private void resendAfter(double delay) throws Exception {
+  private void resendAfter(double delay) {
     seconds += delay;
     send("n0", "n1", "{'type':'tell','msg_id':" + (long) (seconds * 1000) + ",'value':1}");
   }
@@ -241,21 +238,16 @@ class RetransmissionsTest {
     return retransmissions.found().orElseThrow().response();
   }
 
-  private void deliver(String src, String dest, String body) throws Exception {
+  private void deliver(String src, String dest, String body) {
     send(src, dest, body);
     arrive(src, dest, body);
   }
 
-  private void send(String src, String dest, String body) throws Exception {
+  private void send(String src, String dest, String body) {
     retransmissions.sent(packet(src, dest, body), (long) (seconds * 1e9));
   }
 
-  private void arrive(String src, String dest, String body) throws Exception {
+  private void arrive(String src, String dest, String body) {
     retransmissions.arrived(packet(src, dest, body), (long) (seconds * 1e9));
-  }
-
-  private static Packet packet(String src, String dest, String body) throws Exception {
-    String line = "{'src':'" + src + "','dest':'" + dest + "','body':" + body + "}";
-    return Packet.parse(line.replace('\'', '"').getBytes(UTF_8));
   }
 }

@@ -9,7 +9,6 @@ import glomers.workbench.threads.races.RacingProgram;
 import glomers.workbench.threads.races.Sharing;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,7 +67,7 @@ class InterleavingsTest {
   void an_order_that_breaks_the_program_is_found(
       String name, String wrong, String state, String broadcast, String read, String callback)
       throws Exception {
-    Interleaving found = find(program(state, broadcast, read, callback)).orElseThrow();
+    Interleaving found = find(new RacingProgram(state, broadcast, read, callback)).orElseThrow();
     assertThat(found.failure().text()).as(String.join("\n", found.table())).contains(wrong);
   }
 
@@ -92,7 +91,7 @@ class InterleavingsTest {
           """)
   void nothing_is_found_in_a_right_program(
       String name, String state, String broadcast, String read, String callback) throws Exception {
-    assertThat(find(program(state, broadcast, read, callback))).isEmpty();
+    assertThat(find(new RacingProgram(state, broadcast, read, callback))).isEmpty();
   }
 
   @Tag("slow")
@@ -113,14 +112,5 @@ class InterleavingsTest {
     return Arrays.stream(Sharing.values())
         .flatMap(sharing -> Interleavings.find(rewritten, sharing).found().stream())
         .findFirst();
-  }
-
-  private static RacingProgram program(
-      String state, String broadcast, String read, String callback) {
-    return new RacingProgram(
-        Objects.requireNonNullElse(state, ""),
-        Objects.requireNonNullElse(broadcast, ""),
-        read,
-        Objects.requireNonNullElse(callback, ""));
   }
 }

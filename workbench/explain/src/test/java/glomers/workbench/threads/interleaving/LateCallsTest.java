@@ -3,14 +3,10 @@ package glomers.workbench.threads.interleaving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.instrumentation.RewrittenProgram;
-import glomers.workbench.program.Compilation.Compiled;
-import glomers.workbench.program.JavaProject;
-import glomers.workbench.program.ProgramCompiler;
+import glomers.workbench.threads.races.RacingProgram;
 import glomers.workbench.threads.races.Sharing;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -174,9 +170,7 @@ class LateCallsTest {
   }
 
   private Optional<InterleavingFailure> find(String program, Sharing sharing) throws Exception {
-    Files.writeString(directory.resolve("Mine.java"), program);
-    Compiled compiled = (Compiled) ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
-    return Interleavings.find(RewrittenProgram.of(compiled, List.of()), sharing)
+    return Interleavings.find(RacingProgram.rewritten(directory, program), sharing)
         .found()
         .map(Interleaving::failure);
   }

@@ -5,17 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.MessageCodec;
 import glomers.workbench.instrumentation.RewrittenProgram;
-import glomers.workbench.program.Compilation.Compiled;
-import glomers.workbench.program.JavaProject;
-import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.threads.races.Races;
+import glomers.workbench.threads.races.RacingProgram;
 import glomers.workbench.threads.races.Sharing;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.AbstractList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.RandomAccess;
 import org.junit.jupiter.api.Tag;
@@ -246,9 +242,7 @@ class OutboxTest {
   }
 
   private RewrittenProgram load(String program, String members) throws Exception {
-    Files.writeString(directory.resolve("Mine.java"), program.replace("%s", members));
-    return RewrittenProgram.of(
-        (Compiled) ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory)), List.of());
+    return RacingProgram.rewritten(directory, program.replace("%s", members));
   }
 
   private static Optional<String> failure(RewrittenProgram program, Sharing sharing) {

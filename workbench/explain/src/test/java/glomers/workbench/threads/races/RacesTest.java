@@ -4,10 +4,8 @@ import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.finding.SourceLocation;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,14 +37,15 @@ class RacesTest {
     String list = "private final List<Long> values = new ArrayList<>();";
     String read = "synchronized (values) {\nreturn List.copyOf(values); }";
     assertThat(
-            program(list, "synchronized (this) {\nvalues.add(value); }", read, "").races(directory))
+            new RacingProgram(list, "synchronized (this) {\nvalues.add(value); }", read, "")
+                .races(directory))
         .extracting(Race::text)
         .singleElement()
         .asString()
         .endsWith(
             "and no lock prevents this. The threads take different locks, at line 21 and line 30");
     String each = "synchronized (new Object()) {\nvalues.add(value);\nvalues.size(); }";
-    assertThat(program(list, each, "return List.of();", "").races(directory))
+    assertThat(new RacingProgram(list, each, "return List.of();", "").races(directory))
         .extracting(Race::text)
         .singleElement()
         .asString()
@@ -58,7 +57,7 @@ class RacesTest {
   void a_static_field_is_called_static() throws Exception {
     String list = "private static final List<Long> values = new ArrayList<>();";
     assertThat(
-            program(list, "values.add(value);", "return List.of();", "")
+            new RacingProgram(list, "values.add(value);", "return List.of();", "")
                 .races(directory)
                 .get(0)
                 .text())
@@ -69,7 +68,7 @@ class RacesTest {
   @CsvSource({"sequencedKeySet()", "reversed().keySet()"})
   void a_sequenced_view_shows_the_state_of_its_collection(String view) throws Exception {
     assertThat(
-            program(
+            new RacingProgram(
                     "private final LinkedHashMap<Long, String> values = new LinkedHashMap<>();",
                     "synchronized (this) { values.put(value, src); }",
                     "Set<Long> view; synchronized (this) { view = values.%s; } return new ArrayList<>(view);"
@@ -87,7 +86,7 @@ class RacesTest {
   @Test
   void a_field_without_a_first_value_is_shown_where_it_is_declared() throws Exception {
     assertThat(
-            program("private long count;", "count++;", "return List.of(count);", "")
+            new RacingProgram("private long count;", "count++;", "return List.of(count);", "")
                 .races(directory))
         .first()
         .extracting(Race::text)
@@ -98,8 +97,7 @@ class RacesTest {
   /** If the timer runs first, the lock of another state orders the two. */
   @Test
   void a_race_is_found_whoever_comes_first() throws Exception {
-    Files.writeString(
-        directory.resolve("Mine.java"),
+    String text =
         """
         import glomers.common.node.*;
         import glomers.common.protocol.Body.*;
@@ -126,8 +124,8 @@ class RacesTest {
             node.runLater(Duration.ofMillis(200), this::tick);
           }
         }
-        """);
-    assertThat(RacingProgram.races(directory, List.of()))
+        """;
+    assertThat(Races.find(RacingProgram.rewritten(directory, text)).races())
         .extracting(Race::text)
         .singleElement()
         .asString()
@@ -181,7 +179,7 @@ class RacesTest {
       String read,
       String callback)
       throws Exception {
-    List<Race> races = program(state, broadcast, read, callback).races(directory);
+    List<Race> races = new RacingProgram(state, broadcast, read, callback).races(directory);
     assertThat(races).hasSize(1);
     Race race = races.get(0);
     assertThat(race.sharing()).as(race.text()).isEqualTo(sharing);
@@ -269,15 +267,6 @@ class RacesTest {
           """)
   void nothing_is_said_of_a_right_way_to_share(
       String name, String state, String broadcast, String read, String callback) throws Exception {
-    assertThat(program(state, broadcast, read, callback).races(directory)).isEmpty();
-  }
-
-  private static RacingProgram program(
-      String state, String broadcast, String read, String callback) {
-    return new RacingProgram(
-        Objects.requireNonNullElse(state, ""),
-        Objects.requireNonNullElse(broadcast, ""),
-        read,
-        Objects.requireNonNullElse(callback, ""));
+    assertThat(new RacingProgram(state, broadcast, read, callback).races(directory)).isEmpty();
   }
 }

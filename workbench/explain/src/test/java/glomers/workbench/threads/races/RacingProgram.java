@@ -4,29 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.protocol.Body;
 import glomers.workbench.instrumentation.RewrittenProgram;
-import glomers.workbench.program.Compilation;
 import glomers.workbench.program.Compilation.Compiled;
-import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
-import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
-import glomers.workbench.threads.interleaving.Interleaving;
+import glomers.workbench.program.Source;
 import glomers.workbench.threads.interleaving.Interleavings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** A program for tests: what it does with its state, on a line each. */
 public record RacingProgram(String state, String broadcast, String read, String acknowledged) {
-  /** The numbers of these lines. */
-  static final int STATE = 9;
-
-  static final int BROADCAST = 21;
-  static final int READ = 29;
-  static final int ACKNOWLEDGED = 33;
+  /** Takes a table's empty cells for empty code. */
+  public RacingProgram {
+    state = Objects.requireNonNullElse(state, "");
+    broadcast = Objects.requireNonNullElse(broadcast, "");
+    acknowledged = Objects.requireNonNullElse(acknowledged, "");
+  }
 
   private static final String TEXT =
       """
@@ -99,30 +96,13 @@ public record RacingProgram(String state, String broadcast, String read, String 
   }
 
   private Compiled compiled(Path directory) throws IOException, ProgramException {
-    Files.writeString(
-        directory.resolve("Mine.java"), TEXT.formatted(state, broadcast, read, acknowledged));
-    return compile(directory);
+    return Source.compiled(
+        Source.project(directory, TEXT.formatted(state, broadcast, read, acknowledged)));
   }
 
-  /** The races of the program in a directory. */
-  static List<Race> races(Path directory, List<String> args) throws ProgramException {
-    return Races.find(RewrittenProgram.of(compile(directory), args)).races();
-  }
-
-  /** The orders of calls that break the program in a directory. */
-  static List<Interleaving> interleavings(Path directory, List<String> args)
-      throws ProgramException {
-    RewrittenProgram program = RewrittenProgram.of(compile(directory), args);
-    return Arrays.stream(Sharing.values())
-        .flatMap(sharing -> Interleavings.find(program, sharing).found().stream())
-        .toList();
-  }
-
-  private static Compiled compile(Path directory) throws ProgramException {
-    Compilation compilation = ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
-    if (compilation instanceof Compilation.Failed failed) {
-      throw new AssertionError(failed.errors().get(0).text());
-    }
-    return (Compiled) compilation;
+  /** Compiles and rewrites the class {@code Mine}. */
+  public static RewrittenProgram rewritten(Path directory, String text)
+      throws IOException, ProgramException {
+    return RewrittenProgram.of(Source.compiled(Source.project(directory, text)), List.of());
   }
 }

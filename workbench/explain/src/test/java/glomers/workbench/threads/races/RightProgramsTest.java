@@ -3,6 +3,10 @@ package glomers.workbench.threads.races;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.correct.CorrectProgram;
+import glomers.workbench.instrumentation.RewrittenProgram;
+import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.Source;
+import glomers.workbench.threads.interleaving.Interleavings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -87,10 +91,17 @@ class RightProgramsTest {
   void nothing_is_said_of_a_right_program_until_its_locks_are_gone(Program program)
       throws Exception {
     copy(program, text -> text);
-    assertThat(RacingProgram.races(directory, program.args)).isEmpty();
-    assertThat(RacingProgram.interleavings(directory, program.args)).isEmpty();
+    RewrittenProgram right = rewritten(program);
+    assertThat(Races.find(right).races()).isEmpty();
+    for (Sharing sharing : Sharing.values()) {
+      assertThat(Interleavings.find(right, sharing).found()).isEmpty();
+    }
     boolean locks = copy(program, text -> text.replaceAll("synchronized( \\(\\w+\\))?", ""));
-    assertThat(RacingProgram.races(directory, program.args).isEmpty()).isEqualTo(!locks);
+    assertThat(Races.find(rewritten(program)).races().isEmpty()).isEqualTo(!locks);
+  }
+
+  private RewrittenProgram rewritten(Program program) throws Exception {
+    return RewrittenProgram.of(Source.compiled(JavaProject.of(directory)), program.args);
   }
 
   /** Copies the source, with only one program in it. Returns whether it is changed. */
