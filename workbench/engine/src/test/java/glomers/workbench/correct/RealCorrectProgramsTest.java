@@ -3,16 +3,22 @@ package glomers.workbench.correct;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.lines.LineProcess;
+import glomers.workbench.lines.Overlapping;
+import glomers.workbench.run.Phase;
+import glomers.workbench.run.TestRun;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A correct program gets no finding, whatever its design: as a process, in real time. */
 @Tag("slow")
@@ -22,15 +28,18 @@ class RealCorrectProgramsTest {
 
   @TempDir private Path logs;
 
+  /** Limits the runs that use the processors. A run in its final wait needs hardly any. */
+  private final Semaphore busyRuns = new Semaphore(2, true);
+
   /** Of those in Java, the ones with a time as their argument: the others need no real time. */
-  static Stream<String> programs() {
+  private static Stream<String> programs() {
     Stream<String> inJava =
         CorrectProgram.all().stream()
             .filter(program -> !program.args().isEmpty())
             .map(CorrectProgram::toString);
     Stream<String> inPython =
         Stream.of(
-            "counted_digests.py", // never comes to rest, so it takes longest
+            "counted_digests.py",
             "untyped_bodies.py",
             "text_ids.py",
             "piggyback.py",
@@ -48,9 +57,12 @@ class RealCorrectProgramsTest {
     return Stream.of(inPython, Stream.of(LIBRARIES), inJava).flatMap(names -> names);
   }
 
-  @ParameterizedTest
-  @MethodSource("programs")
-  void nothing_is_found(String program) throws Exception {
+  @TestFactory
+  List<DynamicTest> nothing_is_found() {
+    return Overlapping.tests(programs().toList(), this::assertNothingIsFound);
+  }
+
+  private void assertNothingIsFound(String program) throws Exception {
     if (program.equals(LIBRARIES)) {
       assertNothingIsFound(
           LibraryNode.Library.values().length, LineProcess.command(LibraryNode.class));
@@ -66,6 +78,19 @@ class RealCorrectProgramsTest {
     // So many clients that the rate is reached even if a busy machine delays each answer.
     Scenario scenario =
         ScenarioBuilder.of(Challenge.C3B).nodes(nodes).concurrency(60).seconds(2).strict().build();
-    assertThat(Accusations.of(LineProcess.test(command, scenario, logs))).isEmpty();
+    Path own = Files.createTempDirectory(logs, "run");
+    TestRun test = LineProcess.test(command, scenario, LineProcess.PATIENT, own);
+    FutureTask<Void> release = new FutureTask<>(busyRuns::release, null); // runs only once
+    test.onPhase(phase -> {
+      if (phase == Phase.RECOVERING) {
+        release.run();
+      }
+    });
+    busyRuns.acquire();
+    try {
+      assertThat(Accusations.of(test.run())).isEmpty();
+    } finally {
+      release.run();
+    }
   }
 }

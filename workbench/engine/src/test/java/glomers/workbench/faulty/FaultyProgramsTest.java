@@ -314,7 +314,7 @@ class FaultyProgramsTest {
   }
 
   private Outcome run(List<String> command, Timeouts timeouts) throws InterruptedException {
-    return LineProcess.test(command, scenario(true), timeouts, directory);
+    return LineProcess.test(command, scenario(true), timeouts, directory).run();
   }
 
   private static Outcome simulate(String fault) throws InterruptedException {

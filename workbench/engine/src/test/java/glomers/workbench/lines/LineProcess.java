@@ -4,7 +4,6 @@ import glomers.workbench.cluster.process.ProcessCluster;
 import glomers.workbench.diagnosis.DiagnosedCluster;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
-import glomers.workbench.run.Outcome;
 import glomers.workbench.run.TestRun;
 import glomers.workbench.run.Timeouts;
 import glomers.workbench.scenario.Scenario;
@@ -20,6 +19,13 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs a line program on STDIN and STDOUT. */
 public final class LineProcess {
+  /** Maelstrom's timeouts, except that a busy machine may start processes slowly. */
+  public static final Timeouts PATIENT =
+      new Timeouts(
+          Scenario.seconds(60),
+          Timeouts.MAELSTROM.answerNanos(),
+          Timeouts.MAELSTROM.recoveryNanos());
+
   private LineProcess() {}
 
   /**
@@ -71,31 +77,17 @@ public final class LineProcess {
     return command;
   }
 
-  /** A test of processes, which a busy machine may start slowly. */
-  public static Outcome test(List<String> command, Scenario scenario, Path logs)
-      throws InterruptedException {
-    return test(
-        command,
-        scenario,
-        new Timeouts(
-            Scenario.seconds(60),
-            Timeouts.MAELSTROM.answerNanos(),
-            Timeouts.MAELSTROM.recoveryNanos()),
-        logs);
-  }
-
-  /** The same with other timeouts. */
-  public static Outcome test(List<String> command, Scenario scenario, Timeouts timeouts, Path logs)
-      throws InterruptedException {
+  /** Prepares a test of processes. */
+  public static TestRun test(
+      List<String> command, Scenario scenario, Timeouts timeouts, Path logs) {
     EventLoop loop = EventLoop.realTime();
     ProcessCluster cluster = new ProcessCluster(loop, command, scenario.nodeIds(), logs);
     return new TestRun(
-            scenario,
-            loop,
-            new DiagnosedCluster(loop, cluster),
-            timeouts,
-            operation -> {},
-            Journal.NONE)
-        .run();
+        scenario,
+        loop,
+        new DiagnosedCluster(loop, cluster),
+        timeouts,
+        operation -> {},
+        Journal.NONE);
   }
 }

@@ -21,6 +21,7 @@ import glomers.workbench.ownmessages.BatchingGossip.Batch;
 import glomers.workbench.ownmessages.BatchingGossip.BatchOk;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
+import glomers.workbench.run.TestRun;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Scenario;
@@ -112,7 +113,9 @@ class BatchingGossipTest {
   void as_processes_its_batches_pass_through_a_partition() throws Exception {
     Scenario scenario =
         ScenarioBuilder.of(Challenge.C3C).nodes(3).seconds(2).rate(50).strict().build();
-    Outcome outcome = LineProcess.test(COMMAND, scenario, logs);
+    TestRun test = LineProcess.test(COMMAND, scenario, LineProcess.PATIENT, logs);
+    test.shortenRecovery();
+    Outcome outcome = test.run();
     assertThat(outcome.findings()).isEmpty();
     assertThat(outcome.verdict()).isEqualTo(Verdict.VALID);
   }
