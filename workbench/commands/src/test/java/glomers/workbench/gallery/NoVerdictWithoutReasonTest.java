@@ -61,7 +61,7 @@ class NoVerdictWithoutReasonTest {
 
   @TempDir Path directory;
 
-  record Run(String name, ScenarioBuilder scenario, Supplier<NodeProgram> program) {
+  record Run(String name, Scenario scenario, Supplier<NodeProgram> program) {
     @Override
     public String toString() {
       return name;
@@ -70,10 +70,10 @@ class NoVerdictWithoutReasonTest {
 
   static Stream<Run> runs() {
     List<Run> runs = new ArrayList<>();
-    Gallery.all().stream()
-        .flatMap(exhibit -> exhibit.failures().stream())
+    Catalogue.GALLERY_RUNS
+        .rows()
         .forEach(
-            failure -> runs.add(new Run(failure.toString(), failure.weather(), failure.program())));
+            row -> runs.add(new Run(row.toString(), row.scenario(), Gallery.named(row.mistake()))));
     runs.add(run("no operation", good().seconds(0), FanOut::new));
     runs.add(run("no operation, strict", good().seconds(0).strict(), FanOut::new));
     runs.add(
@@ -111,7 +111,7 @@ class NoVerdictWithoutReasonTest {
             run(
                 "no retry, " + fault + ", seed " + seed,
                 good().faults(fault).seed(seed),
-                NoRetry::new));
+                SendsOnce::new));
       }
     }
     return runs.stream();
@@ -127,8 +127,7 @@ class NoVerdictWithoutReasonTest {
     Outcome outcome;
     try (JournalWriter journal = new JournalWriter(file)) {
       retries = new RetransmissionCounter(journal);
-      outcome =
-          Simulation.run(run.scenario.build(), run.program, List.of(), operation -> {}, retries);
+      outcome = Simulation.run(run.scenario, run.program, List.of(), operation -> {}, retries);
     }
     boolean storm =
         outcome.findings().stream().anyMatch(found -> found.kind().equals("message-storm"));
@@ -160,7 +159,7 @@ class NoVerdictWithoutReasonTest {
     assertThat(
             runs()
                 .filter(run ->
-                    Simulation.run(run.scenario.build(), run.program, List.of()).verdict()
+                    Simulation.run(run.scenario, run.program, List.of()).verdict()
                         != Verdict.VALID))
         .hasSizeGreaterThan(30);
   }
@@ -231,7 +230,7 @@ class NoVerdictWithoutReasonTest {
   }
 
   private static Run run(String name, ScenarioBuilder scenario, Supplier<NodeProgram> program) {
-    return new Run(name, scenario, program);
+    return new Run(name, scenario.build(), program);
   }
 
   private static ScenarioBuilder good() {

@@ -9,6 +9,7 @@ import glomers.workbench.correct.Scripts;
 import glomers.workbench.diagnosis.DiagnosedCluster;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.gallery.Catalogue;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.lines.LineCluster;
 import glomers.workbench.lines.LineProcess;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,7 +72,11 @@ class FaultyProgramsTest {
   void a_fault_that_needs_a_process_has_its_finding(String fault, String kind, String words)
       throws Exception {
     Timeouts timeouts = SILENT.contains(fault) ? PATIENCE : LONG_TIMEOUTS;
-    assertNamed(run(javaCommand(fault), timeouts), kind, words);
+    Outcome outcome = run(javaCommand(fault), timeouts);
+    assertNamed(outcome, kind, words);
+    if (fault.equals("no-newline-later")) {
+      assertBeyondDoubt(outcome, kind);
+    }
   }
 
   @Tag("slow")
@@ -106,13 +112,14 @@ class FaultyProgramsTest {
   }
 
   @Tag("slow")
-  @ParameterizedTest
-  @CsvSource({"no-newline, no-init-ok", "no-newline-later, no-answer"})
-  void no_load_explains_a_line_without_a_newline(String fault, String kind) throws Exception {
-    Outcome outcome =
-        SILENT.contains(fault)
-            ? run(List.of("sh", "-c", "printf {}; while read -r line; do :; done"), PATIENCE)
-            : run(javaCommand(fault));
+  @Test
+  void no_load_explains_a_line_without_a_newline() throws Exception {
+    assertBeyondDoubt(
+        run(List.of("sh", "-c", "printf {}; while read -r line; do :; done"), PATIENCE),
+        "no-init-ok");
+  }
+
+  private static void assertBeyondDoubt(Outcome outcome, String kind) {
     assertThat(outcome.findings())
         .filteredOn(finding -> finding.kind().equals(kind))
         .isNotEmpty()
@@ -133,14 +140,14 @@ class FaultyProgramsTest {
         .contains("tail -f /dev/null). Maelstrom would wait");
   }
 
-  static List<Fault> faults() {
-    return Fault.all();
+  static Stream<Catalogue.Row> faults() {
+    return Catalogue.FAULTY.rows();
   }
 
   @ParameterizedTest
   @MethodSource("faults")
-  void a_fault_that_needs_no_process_has_its_finding(Fault fault) throws Exception {
-    assertNamed(simulate(fault.name()), fault.kind(), fault.words());
+  void a_fault_that_needs_no_process_has_its_finding(Catalogue.Row row) throws Exception {
+    assertNamed(simulate(row.mistake()), row.finding(), row.words());
   }
 
   /** Its client goes on after such a reply. */

@@ -1,110 +1,324 @@
 package glomers.workbench.gallery;
 
-import glomers.workbench.scenario.Challenge;
-import glomers.workbench.scenario.FaultKind;
-import glomers.workbench.scenario.ScenarioBuilder;
+import glomers.common.node.Node;
+import glomers.common.node.NodeProgram;
+import glomers.common.node.Request;
+import glomers.common.node.RpcException;
+import glomers.common.protocol.Body.Broadcast;
+import glomers.common.protocol.Body.BroadcastOk;
+import glomers.common.protocol.Body.Read;
+import glomers.common.protocol.Body.ReadOk;
+import glomers.common.protocol.Body.Topology;
+import glomers.common.protocol.ErrorCode;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Programs that are each wrong in one way. */
+/** Programs that are each wrong in one way. Each shows only how it differs from its base class. */
 public final class Gallery {
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+  private static final Duration RPC_TIMEOUT = Duration.ofSeconds(10);
+
   private Gallery() {}
 
-  /** Each program with what the ladder says of it, and the scenarios in which it fails. */
-  public static List<Exhibit> all() {
-    return List.of(
-        Exhibit.of(NoDedup::new, "duplicates", "more than once")
-            .fails(
-                healthy(1).repeatValues(0.5), "1 node: 0 s n0 100, 0 s n0 100", "duplicate-in-read")
-            .fails(
-                healthy(1).faults(FaultKind.DUPLICATE),
-                "2 nodes: 0 s n0 100; duplicate 100% of the messages 0 s to 0.1 s",
-                "duplicate-in-read"),
-        Exhibit.of(NoRetry::new, "partition", "Nobody sent it to n1 again")
-            .fails(
-                partitioned(2),
-                "2 nodes: 0 s n0 100; partition n0 -> n1 0 s to 0.1 s",
-                "lost",
-                "not-everywhere"),
-        Exhibit.of(RetryWithoutAcknowledgement::new, "quiet", "kept repeating the same messages")
-            .fails(slow(3), "2 nodes: 0 s n0 100, 0 s n0 101", "not-quiet"),
-        Exhibit.of(AcknowledgesBeforeStoring::new, "stores", "is missing")
-            .fails(lenient(4).faults(FaultKind.PARTITION), "1 node: 0 s n0 100", "lost"),
-        Exhibit.of(EchoesToSender::new, "storm", "the same message again and again. The link n")
-            .fails(slow(5), "2 nodes: 0 s n0 100, 0 s n1 101; latency 50 ms", "not-quiet")
-            .fails(healthy(5), "2 nodes: 0 s n0 100", "message-storm"),
-        Exhibit.of(ForwardsToItself::new, "challenge-3a", "The link n0 -> n0 carried it")
-            .fails(
-                slow(6),
-                "1 node: 0 s n0 100, 0 s n0 101; latency 50 ms",
-                "not-quiet",
-                "sends-to-itself"),
-        Exhibit.of(ForgetsOnDuplicate::new, "duplicates", "but not in the read")
-            .fails(
-                healthy(7).repeatValues(0.5),
-                "1 node: 0 s n0 100, 0 s n0 read, 0 s n0 100",
-                "lost",
-                "forgotten-value"),
-        Exhibit.of(FirstPeerOnly::new, "peers", "is missing")
-            .fails(healthy(8), "3 nodes: 0 s n0 100", "lost", "not-everywhere"),
-        Exhibit.of(NeighboursOnly::new, "peers", "is missing")
-            .fails(healthy(9), "3 nodes: 0 s n2 100", "lost", "not-everywhere"),
-        Exhibit.of(RetriesOnce::new, "partition", "is missing")
-            .fails(
-                partitioned(10),
-                "2 nodes: 0 s n0 100; partition n0 -> n1 0 s to 0.6 s",
-                "lost",
-                "not-everywhere"),
-        Exhibit.of(GivesUpAtTimeout::new, "partition", "is missing")
-            .fails(
-                partitioned(21),
-                "2 nodes: 0 s n0 100; partition n0 -> n1 0 s to 0.1 s",
-                "lost",
-                "not-everywhere"),
-        Exhibit.of(StoresFromClientsOnly::new, "peers", "No read from n1 ever showed it")
-            .fails(healthy(12), "2 nodes: 0 s n0 100", "lost", "not-everywhere"),
-        Exhibit.of(StaleReads::new, "stores", "is missing")
-            .fails(healthy(13), "1 node: 0 s n0 100", "lost"),
-        Exhibit.of(StartsOverWithTopology::new, "stores", "but not in the read")
-            .fails(healthy(14), "1 node: 0 s n0 100, 0 s n0 read", "lost", "forgotten-value"),
-        Exhibit.of(OneAcknowledgementForAll::new, "partition", "is missing")
-            .fails(
-                partitioned(15),
-                "3 nodes: 0 s n0 100; partition n0 -> n2 0 s to 0.1 s",
-                "lost",
-                "not-everywhere"),
-        Exhibit.of(TakesAnyAcknowledgement::new, "faults", "is missing from the final read of n0")
-            .fails(
-                partitioned(10).latency(100),
-                "2 nodes: 0 s n1 100, 0 s n1 101, 0 s n1 102;"
-                    + " partition n1 -> n0 0.4 s to 0.5 s; latency 100 ms",
-                "lost",
-                "not-everywhere"),
-        Exhibit.of(PassesOnLater::new, "peers", "is missing")
-            .fails(healthy(17), "2 nodes: 0 s n0 100", "lost", "not-everywhere"),
-        Exhibit.of(WaitsForPeers::new, "partition", "Answer each request right away")
-            .fails(
-                lenient(18).faults(FaultKind.PARTITION),
-                "2 nodes: 0 s n0 100, 0 s n0 101; partition n0 -> n1 0 s to 6.0 s",
-                "silenced"),
-        Exhibit.of(AnswersUnasked::new, "partition", "is missing")
-            .fails(healthy(16), "1 node: 0 s n0 100", "reply-without-in-reply-to"));
+  /** Returns the program whose class has the given name. */
+  public static Supplier<NodeProgram> named(String name) {
+    Class<?> type =
+        Stream.concat(Stream.of(SendsOnce.class), Stream.of(Gallery.class.getDeclaredClasses()))
+            .filter(program -> program.getSimpleName().equals(name))
+            .findAny()
+            .orElseThrow();
+    return () -> {
+      try {
+        return (NodeProgram) type.getDeclaredConstructor().newInstance();
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException(e);
+      }
+    };
   }
 
-  private static ScenarioBuilder healthy(long seed) {
-    return lenient(seed).strict();
+  /** Keeps a list, which can contain a value twice. */
+  static final class NoDedup extends SendsOnce {
+    NoDedup() {
+      values = new ArrayList<>();
+    }
   }
 
-  /** A scenario in which findings don't count. */
-  private static ScenarioBuilder lenient(long seed) {
-    return ScenarioBuilder.of(Challenge.C3B).seed(seed);
+  /** Removes a value that arrives a second time. */
+  static final class ForgetsOnDuplicate extends SendsOnce {
+    @Override
+    protected void broadcast(Request<Broadcast> request) {
+      boolean isKnown = values.contains(request.body().message());
+      super.broadcast(request);
+      if (isKnown) {
+        values.remove(request.body().message());
+      }
+    }
   }
 
-  /** A short test, because some nodes never come to rest. */
-  private static ScenarioBuilder slow(long seed) {
-    return healthy(seed).seconds(3).rate(3).latency(50);
+  /** Acknowledges values from peers, but does not store them. */
+  static final class StoresFromClientsOnly extends SendsOnce {
+    @Override
+    protected void broadcast(Request<Broadcast> request) {
+      if (isFromPeer(request)) {
+        reply(request, new BroadcastOk());
+      } else {
+        super.broadcast(request);
+      }
+    }
   }
 
-  private static ScenarioBuilder partitioned(long seed) {
-    return healthy(seed).faults(FaultKind.PARTITION);
+  /** Acknowledges a client's value at once, but stores it only when a peer has it, too. */
+  static final class AcknowledgesBeforeStoring extends SendsOnce {
+    @Override
+    protected void broadcast(Request<Broadcast> request) {
+      long value = request.body().message();
+      reply(request, new BroadcastOk());
+      if (isFromPeer(request)) {
+        values.add(value);
+      } else {
+        for (String peer : node.peers()) {
+          node.rpc(peer, request.body(), BroadcastOk.class, RPC_TIMEOUT)
+              .thenAccept(_ -> values.add(value));
+        }
+      }
+    }
+  }
+
+  /** Answers reads from a copy that it makes before it adds a value. */
+  static final class StaleReads extends SendsOnce {
+    private List<Long> copy = List.of();
+
+    @Override
+    protected void broadcast(Request<Broadcast> request) {
+      copy = List.copyOf(values);
+      super.broadcast(request);
+    }
+
+    @Override
+    protected void read(Request<Read> request) {
+      reply(request, new ReadOk(copy));
+    }
+  }
+
+  /** Clears its values a little after {@code topology} arrives. */
+  static final class StartsOverWithTopology extends SendsOnce {
+    @Override
+    protected void topology(Request<Topology> request) {
+      super.topology(request);
+      node.runLater(Duration.ofMillis(500), values::clear);
+    }
+  }
+
+  /** Sends a value only to its first peer, which does not forward it. */
+  static final class FirstPeerOnly extends SendsOnce {
+    @Override
+    protected List<String> targets() {
+      return node.peers().stream().limit(1).toList();
+    }
+  }
+
+  /** Sends a value to its neighbours in the topology, which do not forward it. */
+  static final class NeighboursOnly extends SendsOnce {
+    @Override
+    protected List<String> targets() {
+      return neighbours;
+    }
+  }
+
+  /** Also sends a value to itself, and handles its own message as a client's. */
+  static final class ForwardsToItself extends SendsOnce {
+    @Override
+    protected List<String> targets() {
+      return node.nodeIds();
+    }
+  }
+
+  /** Sends a value back to its sender, which does the same, for ever. */
+  static final class EchoesToSender extends SendsOnce {
+    @Override
+    protected void broadcast(Request<Broadcast> request) {
+      if (isFromPeer(request)) {
+        send(request.src(), request.body());
+      }
+      super.broadcast(request);
+    }
+  }
+
+  /** Also acknowledges a client's value with a message that replies to no request. */
+  static final class AnswersUnasked extends SendsOnce {
+    @Override
+    protected void broadcast(Request<Broadcast> request) {
+      if (!isFromPeer(request)) {
+        node.send(request.src(), new BroadcastOk());
+      }
+      super.broadcast(request);
+    }
+  }
+
+  /** Passes new values on with the next request of a client, which may never arrive. */
+  static final class PassesOnLater extends SendsOnce {
+    private final Set<Long> pending = new TreeSet<>();
+
+    @Override
+    public void start(Node started, List<String> args) {
+      super.start(started, args);
+      node.on(ReadOk.class, batch -> values.addAll(batch.body().messages()));
+    }
+
+    @Override
+    protected void broadcast(Request<Broadcast> request) {
+      passOn();
+      values.add(request.body().message());
+      pending.add(request.body().message());
+      reply(request, new BroadcastOk());
+    }
+
+    @Override
+    protected void read(Request<Read> request) {
+      super.read(request);
+      passOn();
+    }
+
+    private void passOn() {
+      if (!pending.isEmpty()) {
+        node.peers().forEach(peer -> node.send(peer, new ReadOk(List.copyOf(pending))));
+        pending.clear();
+      }
+    }
+  }
+
+  /** The base of programs that retry: it replies first, and sends only new values. */
+  private abstract static class Retrying extends SendsOnce {
+    @Override
+    protected void broadcast(Request<Broadcast> request) {
+      reply(request, new BroadcastOk());
+      if (values.add(request.body().message()) && !isFromPeer(request)) {
+        node.peers().forEach(peer -> send(peer, request.body()));
+      }
+    }
+  }
+
+  /** Sends each value again and again, and has no acknowledgement to stop it. */
+  static final class RetriesForEver extends Retrying {
+    @Override
+    protected void send(String peer, Broadcast value) {
+      node.send(peer, value);
+      node.runLater(RETRY_INTERVAL, () -> send(peer, value));
+    }
+  }
+
+  /** Gives up after its second attempt. */
+  static final class RetriesOnce extends Retrying {
+    @Override
+    protected void send(String peer, Broadcast value) {
+      node.rpc(peer, value, BroadcastOk.class, RETRY_INTERVAL)
+          .exceptionallyCompose(_ -> node.rpc(peer, value, BroadcastOk.class, RETRY_INTERVAL))
+          .exceptionally(_ -> null);
+    }
+  }
+
+  /** Retries after an error reply, but not after a timeout, which is the most common error. */
+  static final class GivesUpAtTimeout extends Retrying {
+    @Override
+    protected void send(String peer, Broadcast value) {
+      node.rpc(peer, value, BroadcastOk.class, Duration.ofSeconds(1))
+          .whenComplete((_, error) -> {
+            if (error != null
+                && error.getCause() instanceof RpcException rpc
+                && rpc.code() != ErrorCode.TIMEOUT.code()) {
+              send(peer, value);
+            }
+          });
+    }
+  }
+
+  /** Stops sending a value to all peers when one peer has acknowledged it. */
+  static final class OneAcknowledgementForAll extends Retrying {
+    private final Set<Broadcast> acknowledged = new HashSet<>();
+
+    @Override
+    protected void send(String peer, Broadcast value) {
+      if (!acknowledged.contains(value)) {
+        node.rpc(peer, value, BroadcastOk.class, RPC_TIMEOUT)
+            .thenAccept(_ -> acknowledged.add(value));
+        node.runLater(RETRY_INTERVAL, () -> send(peer, value));
+      }
+    }
+  }
+
+  /** Replies to the client only when all peers have the value. By then, the client may be gone. */
+  static final class WaitsForPeers extends SendsOnce {
+    @Override
+    protected void broadcast(Request<Broadcast> request) {
+      if (isFromPeer(request) || node.peers().isEmpty()) {
+        super.broadcast(request);
+      } else {
+        values.add(request.body().message());
+        Set<String> unacked = new TreeSet<>(node.peers());
+        node.peers().forEach(peer -> sendUntilAcked(peer, request, unacked));
+      }
+    }
+
+    private void sendUntilAcked(String peer, Request<Broadcast> request, Set<String> unacked) {
+      if (unacked.contains(peer)) {
+        node.rpc(peer, request.body(), BroadcastOk.class, RPC_TIMEOUT)
+            .thenAccept(_ -> {
+              if (unacked.remove(peer) && unacked.isEmpty()) {
+                reply(request, new BroadcastOk());
+              }
+            });
+        node.runLater(RETRY_INTERVAL, () -> sendUntilAcked(peer, request, unacked));
+      }
+    }
+  }
+
+  /** Keeps a queue for each peer, and lets any acknowledgement remove the first value. */
+  static final class TakesAnyAcknowledgement extends SendsOnce {
+    private final Map<String, Queue<Long>> queues = new TreeMap<>(); // by peer
+
+    @Override
+    public void start(Node started, List<String> args) {
+      super.start(started, args);
+      node.every(Duration.ofMillis(300), () -> queues.forEach(this::sendFirst));
+    }
+
+    @Override
+    protected void broadcast(Request<Broadcast> request) {
+      reply(request, new BroadcastOk());
+      if (values.add(request.body().message())) {
+        node.peers().stream()
+            .filter(peer -> !peer.equals(request.src()))
+            .forEach(peer -> send(peer, request.body()));
+      }
+    }
+
+    @Override
+    protected void send(String peer, Broadcast value) {
+      Queue<Long> queue = queues.computeIfAbsent(peer, _ -> new ArrayDeque<>());
+      queue.add(value.message());
+      if (queue.size() == 1) {
+        sendFirst(peer, queue);
+      }
+    }
+
+    private void sendFirst(String peer, Queue<Long> queue) {
+      if (!queue.isEmpty()) {
+        node.rpc(peer, new Broadcast(queue.peek()), BroadcastOk.class, Duration.ofSeconds(5))
+            .thenAccept(_ -> {
+              queue.poll(); // the reply may belong to an earlier attempt, for the previous value
+              sendFirst(peer, queue);
+            });
+      }
+    }
   }
 }

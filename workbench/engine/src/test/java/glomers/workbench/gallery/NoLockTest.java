@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.NodeProgram;
 import glomers.common.node.NodeRuntime;
+import glomers.common.node.Request;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.common.testing.ConcurrentEnvironment;
 import glomers.workbench.correct.FanOut;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,18 @@ import org.junit.jupiter.api.Test;
 class NoLockTest {
   private static final int THREADS = 4;
   private static final int VALUES = 500; // per thread
+
+  /** As 3a, but the list has no lock, so one of two concurrent additions can be lost. */
+  private static final class NoLock extends SendsOnce {
+    NoLock() {
+      values = new ArrayList<>();
+    }
+
+    @Override
+    protected void read(Request<Body.Read> request) {
+      reply(request, new Body.ReadOk((List<Long>) values));
+    }
+  }
 
   @Test
   void a_list_without_a_lock_loses_values_or_breaks() throws Exception {

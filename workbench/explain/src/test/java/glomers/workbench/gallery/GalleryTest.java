@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.correct.FanOut;
+import glomers.workbench.gallery.Catalogue.Row;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
@@ -14,7 +15,6 @@ import glomers.workbench.shrink.Budget;
 import glomers.workbench.shrink.Failure;
 import glomers.workbench.shrink.Shrinker;
 import glomers.workbench.shrink.Shrinker.Shrunk;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -27,41 +27,37 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each wrong program is caught in virtual time, by the check for its mistake. */
 class GalleryTest {
-  static Stream<Exhibit.Failure> failures() {
-    return Gallery.all().stream().flatMap(exhibit -> exhibit.failures().stream());
+  static Stream<Row> failures() {
+    return Catalogue.GALLERY_RUNS.rows();
   }
 
   @Tag("slow")
   @ParameterizedTest
   @MethodSource("failures")
-  void a_wrong_program_fails_in_its_own_way_and_shrinks_to_the_smallest_scenario(
-      Exhibit.Failure expected) {
-    Outcome outcome = run(expected.weather().build(), expected.program());
+  void a_wrong_program_fails_in_its_own_way_and_shrinks_to_the_smallest_scenario(Row row) {
+    Supplier<NodeProgram> program = Gallery.named(row.mistake());
+    Set<String> kinds = Set.of(row.finding().split(" "));
+    Outcome outcome = Simulation.run(row.scenario(), program);
     assertThat(outcome.verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(Failure.of(outcome).kinds()).isEqualTo(expected.kinds());
+    assertThat(Failure.of(outcome).kinds()).isEqualTo(kinds);
     Shrunk shrunk =
         Shrinker.shrink(
                 outcome,
-                Budget.ample((scenario, journal, loop) -> run(scenario, expected.program())),
+                Budget.ample((scenario, _, _) -> Simulation.run(scenario, program)),
                 Shrinker.Progress.NONE)
             .orElseThrow();
     // If the final reads differ, only their order decides whether a value counts as lost.
-    boolean readsDiffer = expected.kinds().equals(Set.of("lost", "not-everywhere"));
-    assertThat(shrunk.failure().kinds())
-        .isEqualTo(readsDiffer ? Set.of("not-everywhere") : expected.kinds());
-    assertThat(inWords(shrunk.scenario())).isEqualTo(expected.smallest());
+    boolean readsDiffer = kinds.equals(Set.of("lost", "not-everywhere"));
+    assertThat(shrunk.failure().kinds()).isEqualTo(readsDiffer ? Set.of("not-everywhere") : kinds);
+    assertThat(inWords(shrunk.scenario())).isEqualTo(row.smallest());
   }
 
   @ParameterizedTest
   @MethodSource("failures")
-  void the_right_program_passes_in_the_same_scenario(Exhibit.Failure expected) {
-    Outcome outcome = run(expected.weather().build(), FanOut::new);
+  void the_right_program_passes_in_the_same_scenario(Row row) {
+    Outcome outcome = Simulation.run(row.scenario(), FanOut::new);
     assertThat(outcome.findings()).isEmpty();
     assertThat(outcome.verdict()).isEqualTo(Verdict.VALID);
-  }
-
-  private static Outcome run(Scenario scenario, Supplier<NodeProgram> program) {
-    return Simulation.run(scenario, program, List.of());
   }
 
   /** Such as "2 nodes: 0 s n0 0, 0.1 s n1 read; partition n0 -> n1 0-0.1 s". */

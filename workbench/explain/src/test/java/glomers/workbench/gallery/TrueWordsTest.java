@@ -6,16 +6,15 @@ import glomers.common.node.NodeProgram;
 import glomers.workbench.correct.CorrectProgram;
 import glomers.workbench.correct.FanOut;
 import glomers.workbench.correct.Variants;
-import glomers.workbench.journal.JournalWriter;
-import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Recordings;
 import glomers.workbench.run.RelayNode;
-import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.FaultKind;
+import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Topology;
-import glomers.workbench.values.Explainer;
 import glomers.workbench.values.Explanation;
+import glomers.workbench.values.Recording;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,12 +94,14 @@ class TrueWordsTest {
     Map<String, Supplier<NodeProgram>> programs = new TreeMap<>();
     programs.put("relay", RelayNode::new);
     programs.put("right", FanOut::new);
-    programs.put("retries once", RetriesOnce::new);
-    programs.put("first peer only", FirstPeerOnly::new);
-    programs.put("neighbours only", NeighboursOnly::new);
-    programs.put("stale reads", StaleReads::new);
-    programs.put("forgets on duplicate", ForgetsOnDuplicate::new);
-    programs.put("acknowledges before storing", AcknowledgesBeforeStoring::new);
+    Stream.of(
+            "RetriesOnce",
+            "FirstPeerOnly",
+            "NeighboursOnly",
+            "StaleReads",
+            "ForgetsOnDuplicate",
+            "AcknowledgesBeforeStoring")
+        .forEach(name -> programs.put(name, Gallery.named(name)));
     List<Run> runs = new ArrayList<>();
     programs.forEach((name, program) -> {
       for (Topology topology : List.of(Topology.LINE, Topology.GRID)) {
@@ -137,21 +138,9 @@ class TrueWordsTest {
   @ParameterizedTest
   @MethodSource("runs")
   void the_journal_confirms_every_sentence(Run run) throws Exception {
-    Path file = directory.resolve("messages.jsonl");
-    Outcome outcome;
-    try (JournalWriter journal = new JournalWriter(file)) {
-      outcome =
-          Simulation.run(run.scenario.build(), run.program, run.args, operation -> {}, journal);
-    }
-    List<Explanation> explanations = Explainer.explain(outcome, file);
-    assertThat(explanations).isNotEmpty();
-    Set<Pattern> matched = new HashSet<>();
-    for (Explanation explanation : explanations) {
-      Check check = new Check(explanation, journal(file, explanation.value()));
-      check.all();
-      matched.addAll(check.matched);
-    }
-    MATCHED_PER_RUN.add(matched);
+    String[] args = run.args.toArray(String[]::new);
+    MATCHED_PER_RUN.add(
+        check(Recordings.simulate(run.scenario.build(), run.program, directory, args)));
   }
 
   /**
@@ -171,46 +160,46 @@ class TrueWordsTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 8, 9})
   void along_a_line_a_late_value_is_told_with_the_partition_that_held_it_up(long seed)
       throws Exception {
-    Path file = directory.resolve("messages.jsonl");
-    Outcome outcome;
-    try (JournalWriter journal = new JournalWriter(file)) {
-      outcome =
-          Simulation.run(
-              ScenarioBuilder.of(Challenge.C3C)
-                  .topology(Topology.LINE)
-                  .seconds(8)
-                  .interval(4)
-                  .seed(seed)
-                  .build(),
-              Variants.RelaysAlongTopology::new,
-              List.of(),
-              operation -> {},
-              journal);
-    }
-    assertThat(outcome.workload().lost()).isEmpty();
-    List<Explanation> explanations = Explainer.explain(outcome, file);
-    assertThat(explanations).isNotEmpty();
-    for (Explanation explanation : explanations) {
+    Scenario scenario =
+        ScenarioBuilder.of(Challenge.C3C)
+            .topology(Topology.LINE)
+            .seconds(8)
+            .interval(4)
+            .seed(seed)
+            .build();
+    Recording run = Recordings.simulate(scenario, Variants.RelaysAlongTopology::new, directory);
+    assertThat(run.outcome().workload().lost()).isEmpty();
+    check(run);
+    for (Explanation explanation : run.explanations()) {
       assertThat(explanation.why())
           .as(explanation.toString())
           .anyMatch(text ->
               text.matches(
                   "n\\d sent it to n\\d .* s \\(messages? .*, type broadcast\\), but partition \\d (stopped .* \\(.*, from .* s to .* s\\)|.*and partition \\d stopped .*)\\."));
-      new Check(explanation, journal(file, explanation.value())).all();
     }
   }
 
-  /** The messages between nodes that carry a value. */
-  private static List<Entry> journal(Path file, long value) throws IOException {
-    try (Stream<String> lines = Files.lines(file)) {
-      return lines
-          .map(JSON::readTree)
-          .filter(entry -> entry.get("src").asString().startsWith("n"))
-          .filter(entry -> entry.get("dest").asString().startsWith("n"))
-          .filter(entry -> carries(entry.get("body"), value))
-          .map(Entry::of)
-          .toList();
+  /** Checks all explanations of a run, and returns the patterns that matched a sentence. */
+  private static Set<Pattern> check(Recording run) throws IOException {
+    assertThat(run.explanations()).isNotEmpty();
+    List<JsonNode> messages =
+        Files.readAllLines(run.journal()).stream()
+            .map(JSON::readTree)
+            .filter(entry -> entry.get("src").asString().startsWith("n"))
+            .filter(entry -> entry.get("dest").asString().startsWith("n"))
+            .toList();
+    Set<Pattern> matched = new HashSet<>();
+    for (Explanation explanation : run.explanations()) {
+      List<Entry> carriers =
+          messages.stream()
+              .filter(entry -> carries(entry.get("body"), explanation.value()))
+              .map(Entry::of)
+              .toList();
+      Check check = new Check(explanation, carriers);
+      check.all();
+      matched.addAll(check.matched);
     }
+    return matched;
   }
 
   private static boolean carries(JsonNode body, long value) {

@@ -1,18 +1,17 @@
 package glomers.workbench.learn;
 
+import static glomers.workbench.learn.Climbs.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.correct.CorrectProgram;
 import glomers.workbench.correct.ForwardsAsItCame;
 import glomers.workbench.correct.LibraryNode;
 import glomers.workbench.learn.steps.Check;
-import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.ScenarioCheck;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.scenario.Challenge;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import picocli.CommandLine.Help.Ansi;
 
 /** A correct program climbs to the top, whatever its design. Only every third seed is run. */
 @Tag("slow")
@@ -47,22 +45,18 @@ class CorrectProgramsClimbTest {
   @EnumSource
   void every_step_passes_with_the_habits_of_the_usual_libraries(LibraryNode.Library first)
       throws Exception {
-    assertClimbs(Challenge.C3C, new LineSubject(first.name(), () -> new LibraryNode(first)));
+    assertClimbs(Challenge.C3C, Subjects.lines(() -> new LibraryNode(first)));
   }
 
   @Test
   void every_step_passes_with_messages_that_are_forwarded_as_they_came() throws Exception {
-    assertClimbs(Challenge.C3B, new LineSubject("forwards", ForwardsAsItCame::new));
+    assertClimbs(Challenge.C3B, Subjects.lines(ForwardsAsItCame::new));
   }
 
-  private void assertClimbs(Challenge top, Subject subject)
-      throws IOException, InterruptedException {
-    Ladder ladder = lighter(Ladder.to(top));
-    List<StepReport> reports =
-        new Climb(ladder, new CounterexampleFiles(directory)).run(subject, Climb.Listener.NONE);
-    StepReport last = reports.get(reports.size() - 1);
+  private void assertClimbs(Challenge top, Subject subject) throws Exception {
+    StepReport last = Climbs.last(lighter(Ladder.to(top)), subject, directory);
     assertThat(last.step().id() + " " + last.result().getClass().getSimpleName())
-        .as(String.join("\n", new LadderText(ladder, Ansi.OFF).explanation(last)))
+        .as(text(last))
         .isEqualTo("challenge-" + top.id() + " Passed");
   }
 

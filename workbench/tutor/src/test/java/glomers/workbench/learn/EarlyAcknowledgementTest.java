@@ -1,22 +1,18 @@
 package glomers.workbench.learn;
 
+import static glomers.workbench.learn.Climbs.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.instrumentation.RewrittenProgram;
-import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
-import glomers.workbench.learn.steps.StepResult;
-import glomers.workbench.program.Compilation.Compiled;
-import glomers.workbench.program.JavaProject;
-import glomers.workbench.program.ProgramCompiler;
+import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.program.Source;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.threads.interleaving.Interleavings;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,15 +63,17 @@ class EarlyAcknowledgementTest {
 
   @Test
   void the_step_shows_the_interleaving_and_can_be_passed_by_skipping_concurrent() throws Exception {
-    JavaProject project = project("load();", "if (seen.add(v)) write(v); ack.run();");
-    StepReport report = climb(project, Set.of());
+    Subject subject =
+        Subjects.compiled(
+            directory, PROGRAM.formatted("load();", "if (seen.add(v)) write(v); ack.run();"));
+    StepReport report = climb(subject);
     assertThat(report.stepToSkip()).contains("concurrent");
-    StepFailure failure = ((StepResult.Failed) report.result()).failure();
+    StepFailure failure = failure(report);
     assertThat(failure.got().text())
         .startsWith("value 1128 is lost if n0 crashes right after its broadcast_ok to c2");
     assertThat(String.join("\n", failure.counterexample()))
         .containsSubsequence("from c2", "add: true", "add: false", "node.reply(", "disk.sync();");
-    assertThat(climb(project, Set.of("concurrent")).passed()).isTrue();
+    assertThat(climb(subject, "concurrent").passed()).isTrue();
   }
 
   @Tag("slow")
@@ -99,28 +97,15 @@ class EarlyAcknowledgementTest {
           """)
   void only_a_loss_that_needs_concurrency_accuses(
       boolean isAccused, String design, String start, String store) throws Exception {
-    Compiled compiled = (Compiled) ProgramCompiler.ofThisJdk().compile(project(start, store));
-    assertThat(
-            Interleavings.findEarlyAcknowledgement(RewrittenProgram.of(compiled, List.of()))
-                .found()
-                .isPresent())
+    RewrittenProgram program =
+        RewrittenProgram.of(
+            Source.load(directory, PROGRAM.formatted(start, store)).compiled(), List.of());
+    assertThat(Interleavings.findEarlyAcknowledgement(program).found().isPresent())
         .isEqualTo(isAccused);
   }
 
-  private JavaProject project(String start, String store) throws Exception {
-    Files.writeString(directory.resolve("Mine.java"), PROGRAM.formatted(start, store));
-    return JavaProject.of(directory);
-  }
-
-  private StepReport climb(JavaProject project, Set<String> skipped) throws Exception {
-    Ladder ladder =
-        new Ladder(
-            Challenge.CRASH,
-            Ladder.all().stream().filter(step -> step.id().equals("safe")).toList(),
-            skipped);
-    Source source = new ProjectSource(project, ProgramCompiler.ofThisJdk(), List.of(), List.of());
-    return new Climb(ladder, new CounterexampleFiles(directory.resolve("target")))
-        .run(((Attempt.Ready) source.attempt()).subject(), Climb.Listener.NONE)
-        .get(0);
+  private StepReport climb(Subject subject, String... skipped) throws Exception {
+    Ladder ladder = Climbs.bare(Challenge.CRASH, "safe").skipping(List.of(skipped));
+    return Climbs.last(ladder, subject, directory);
   }
 }

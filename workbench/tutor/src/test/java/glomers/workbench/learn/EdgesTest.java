@@ -1,15 +1,14 @@
 package glomers.workbench.learn;
 
+import static glomers.workbench.learn.Climbs.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.learn.steps.Check;
-import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.gallery.EdgeNode;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.RealRun;
 import glomers.workbench.learn.steps.Remark;
 import glomers.workbench.learn.steps.Step;
-import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
@@ -36,50 +35,11 @@ class EdgesTest {
   })
   void processes_get_long_runs_only_in_the_step_of_their_goal(
       Challenge goal, String id, String seconds) {
-    Step step =
-        Ladder.ofProcesses(goal).steps().stream()
-            .filter(it -> it.id().equals(id))
-            .findAny()
-            .orElseThrow();
+    Step step = step(Ladder.ofProcesses(goal), id);
 
     assertThat(
             step.check().real().stream().map(run -> run.scenario().timeLimitNanos() / 1e9).toList())
         .hasToString(seconds);
-  }
-
-  @Tag("slow") // the failures are shrunk
-  @ParameterizedTest(name = "a program that {0} stops at {1}")
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          has room for 128 values      | challenge-3a    | 140 values.
-          stores positions             | peers           | values that don't count up from 0.
-          has room for 128 values      | challenge-3b    | 140 values.
-          compares sums                | partition       | a partition that leaves n0 with values 0 and 3
-          tries for seven seconds      | partition       | only one value, and a partition of 15 s.
-          expects values to grow       | faults          | messages that overtake each other.
-          tries for seven seconds      | challenge-3c    | only one value, and a partition of 8 s.
-          retries only to ten peers    | targets-3d      | 25 nodes and a partition.
-          retries only to ten peers    | targets-3e      | 25 nodes and a partition.
-          trusts the link n5 -> n17    | targets-3d      | 25 nodes and a partition.
-          trusts the link n5 -> n17    | targets-3e      | 25 nodes and a partition.
-          trusts its group of six      | targets-3d      | 25 nodes and a partition between odd and even nodes.
-          trusts its group of six      | targets-3e      | 25 nodes and a partition between odd and even nodes.
-          searches its records         | received        | a partition during which n1 gets values 1 and 7
-          resends only what peers sent | resend          | a single crash, on the node that got
-          searches its records         | challenge-crash | values that reach n0 out of order (17, then
-          resends for ten seconds      | challenge-crash | 140 values and a 20 s partition, during which all nodes crash twice
-          """)
-  void a_required_run_stops_a_mistake_and_says_what_is_unusual(
-      String mistake, String step, String unusual) throws Exception {
-    assertThat(edgesOf(step, "none")).isInstanceOf(StepResult.Passed.class);
-    assertThat(edgesOf(step, mistake))
-        .isInstanceOfSatisfying(
-            StepResult.Failed.class,
-            failed ->
-                assertThat(failed.failure().counterexample().get(0))
-                    .startsWith("This failure was found in a run with " + unusual));
   }
 
   @Tag("slow")
@@ -159,23 +119,6 @@ class EdgesTest {
         .containsExactly(
             "n0 n1 n2 n3 n4 n5 n6 n7 n8 n9 n10 n11 | n12 n13 n14 n15 n16 n17 n18 n19 n20 n21 n22 n23 n24",
             "n0 n2 n4 n6 n8 n10 n12 n14 n16 n18 n20 n22 n24 | n1 n3 n5 n7 n9 n11 n13 n15 n17 n19 n21 n23");
-  }
-
-  private StepResult edgesOf(String id, String mistake) throws Exception {
-    Ladder ladder = Ladder.to(Challenge.of(id.replace("targets-", "")).orElse(Challenge.CRASH));
-    Step step =
-        ladder.steps().stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
-    List<Check> edges =
-        ((Check.All) step.check())
-            .checks().stream()
-                .filter(check -> check.getClass().getName().contains("EdgeCase"))
-                .toList();
-    return new Check.All(edges)
-        .run(
-            subject(mistake),
-            ladder.judge(step),
-            new CounterexampleFiles(directory),
-            ladder.share(step));
   }
 
   private Optional<Remark> beyond(Challenge challenge, String mistake) throws Exception {

@@ -3,22 +3,16 @@ package glomers.workbench.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
-import glomers.common.node.NodeProgram;
 import glomers.common.protocol.Body;
 import glomers.workbench.correct.CorrectProgram;
 import glomers.workbench.finding.Finding;
-import glomers.workbench.journal.Journal;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.learn.steps.Check;
-import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.Step;
-import glomers.workbench.learn.steps.StepResult;
+import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.Subject;
-import glomers.workbench.loop.EventLoop;
-import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Challenge;
-import glomers.workbench.scenario.Scenario;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,8 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The step about silence remarks on nodes that never stop sending values. */
 class EndlessValuesTest {
   private static final Ladder LADDER = Ladder.to(Challenge.C3C);
-  private static final Step QUIET =
-      LADDER.steps().stream().filter(step -> step.id().equals("quiet")).findFirst().orElseThrow();
+  private static final Step QUIET = Climbs.step(LADDER, "quiet");
 
   @TempDir private Path directory;
 
@@ -90,8 +83,7 @@ class EndlessValuesTest {
 
   @Test
   void a_run_of_processes_has_the_remark_too() throws Exception {
-    Subject subject = new InVirtualTime(Subjects.simulated("mine", () -> new Ticker("all")));
-    assertThat(QUIET.check().real().get(0).start(subject, directory).remarks(LADDER.judge(QUIET)))
+    assertThat(remarksAsProcess(Subjects.simulated("mine", () -> new Ticker("all"))))
         .extracting(Finding::kind)
         .containsExactly("endless-values");
   }
@@ -100,10 +92,8 @@ class EndlessValuesTest {
   @CsvSource({"sends soon, got", "sends late, numbers_ok"})
   void an_acknowledgement_that_is_not_a_reply_is_quoted_although_a_process_takes_time(
       String receiver, String type) throws Exception {
-    Subject subject =
-        new InVirtualTime(Subjects.simulated("mine", () -> new Ticker("all", receiver)));
     List<Finding> remarks =
-        QUIET.check().real().get(0).start(subject, directory).remarks(LADDER.judge(QUIET));
+        remarksAsProcess(Subjects.simulated("mine", () -> new Ticker("all", receiver)));
     assertThat(remarks.get(0).message()).contains("but sent back {\"type\":\"" + type + "\"}");
   }
 
@@ -122,29 +112,15 @@ class EndlessValuesTest {
   /** Leaves out the step's seeds, which take longer. */
   private List<Finding> remarks(Subject subject) throws Exception {
     Check first = QUIET.check() instanceof Check.All all ? all.checks().get(0) : QUIET.check();
-    StepResult result =
-        first.run(
-            subject, LADDER.judge(QUIET), new CounterexampleFiles(directory), LADDER.share(QUIET));
-    return ((StepResult.Passed) result).remarks();
+    StepReport report = Climbs.check(LADDER, "quiet", first, subject, directory);
+    assertThat(report.passed()).isTrue();
+    return report.remarks();
   }
 
-  /** Simulates the runs that are meant for processes. */
-  private record InVirtualTime(Subject simulated) implements Subject {
-    @Override
-    public SystemUnderTest program() {
-      return simulated.program();
-    }
-
-    @Override
-    public EventLoop loop() {
-      return simulated.loop();
-    }
-
-    @Override
-    public Outcome run(Scenario scenario, Journal journal, EventLoop loop)
-        throws InterruptedException {
-      return simulated.run(scenario, journal, loop);
-    }
+  /** Simulates the run that is meant for processes. */
+  private List<Finding> remarksAsProcess(Subject simulated) throws Exception {
+    Subject subject = new Subjects.Fake(simulated.program(), simulated::run);
+    return QUIET.check().real().get(0).start(subject, directory).remarks(LADDER.judge(QUIET));
   }
 
   private record Numbers(List<Long> numbers) implements Body {}
@@ -156,13 +132,11 @@ class EndlessValuesTest {
   private record Clock(long time) implements Body {}
 
   /** Passes a client's value on once, and sends its peers some numbers four times a second. */
-  private static final class Ticker implements NodeProgram {
+  private static final class Ticker extends SendsOnce {
     private static final long CLOCK = 9_000_000;
 
     private final String sends;
     private final String receiver;
-    private final List<Long> values = new ArrayList<>();
-    private Node node;
 
     Ticker(String sends) {
       this(sends, "");
@@ -172,17 +146,12 @@ class EndlessValuesTest {
     Ticker(String sends, String receiver) {
       this.receiver = receiver;
       this.sends = sends;
-    }
-
-    @Override
-    public String name() {
-      return "ticker";
+      values = new ArrayList<>();
     }
 
     @Override
     public void start(Node started, List<String> args) {
-      node = started;
-      node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
+      super.start(started, args);
       node.on(
           Numbers.class,
           request -> {
@@ -202,16 +171,6 @@ class EndlessValuesTest {
           });
       node.on(Clock.class, request -> {});
       node.on(NumbersOk.class, request -> {});
-      node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(values)));
-      node.on(
-          Body.Broadcast.class,
-          request -> {
-            values.add(request.body().message());
-            if (!node.peers().contains(request.src())) {
-              tell(request.body());
-              node.reply(request, new Body.BroadcastOk());
-            }
-          });
       tick(0);
     }
 
@@ -226,14 +185,14 @@ class EndlessValuesTest {
     }
 
     private List<Long> numbers(int tick) {
+      List<Long> all = List.copyOf(values);
       return switch (sends) {
-        case "all" -> values;
-        case "all and the time" -> Stream.concat(values.stream(), Stream.of(CLOCK + tick)).toList();
-        case "first" -> values.subList(0, 1);
-        case "last" -> values.subList(values.size() - 1, values.size());
-        case "all for five seconds" -> tick < 20 ? values : List.of();
-        case "digest" ->
-            List.of((long) values.size(), Collections.min(values), Collections.max(values));
+        case "all" -> all;
+        case "all and the time" -> Stream.concat(all.stream(), Stream.of(CLOCK + tick)).toList();
+        case "first" -> List.of(all.getFirst());
+        case "last" -> List.of(all.getLast());
+        case "all for five seconds" -> tick < 20 ? all : List.of();
+        case "digest" -> List.of((long) all.size(), Collections.min(all), Collections.max(all));
         default -> List.of();
       };
     }

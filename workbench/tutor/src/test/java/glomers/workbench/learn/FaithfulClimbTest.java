@@ -4,17 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
-import glomers.workbench.learn.steps.StepResult;
-import glomers.workbench.learn.steps.Subject;
-import glomers.workbench.program.JavaProject;
-import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.Source;
 import glomers.workbench.scenario.Challenge;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -109,26 +103,15 @@ class FaithfulClimbTest {
   }
 
   private static StepFailure failure(List<StepReport> reports) {
-    StepResult last = reports.get(reports.size() - 1).result();
-    assertThat(last).isInstanceOf(StepResult.Failed.class);
-    return ((StepResult.Failed) last).failure();
+    return Climbs.failure(reports.getLast());
   }
 
   private List<StepReport> climb(String broadcast, String members) throws Exception {
-    return new Climb(Ladder.to(Challenge.C3A), new CounterexampleFiles(directory.resolve("target")))
-        .run(subject(broadcast, members), Climb.Listener.NONE);
-  }
-
-  private Subject subject(String broadcast, String members) throws Exception {
-    Files.writeString(
-        directory.resolve("Mine.java"),
+    String text =
         Source.program(broadcast, members)
             .replace(
                 "List<Long> values = new ArrayList<>()",
-                "Set<Long> values = new ConcurrentSkipListSet<>()"));
-    ProjectSource source =
-        new ProjectSource(
-            JavaProject.of(directory), ProgramCompiler.ofThisJdk(), List.of(), List.of());
-    return ((Attempt.Ready) source.attempt()).subject();
+                "Set<Long> values = new ConcurrentSkipListSet<>()");
+    return Climbs.climb(Ladder.to(Challenge.C3A), Subjects.compiled(directory, text), directory);
   }
 }

@@ -31,13 +31,7 @@ class FixedSourceTest {
   @Test
   void a_save_that_makes_a_script_unstartable_is_explained_in_place_of_a_climb() throws Exception {
     Path script = executable("node", "#!/bin/sh\n");
-    Subject subject =
-        new ProgramSubject(
-            SystemUnderTest.executable("node", script, List.of()),
-            directory,
-            Timeouts.MAELSTROM,
-            List.of());
-    FixedSource source = new FixedSource(subject);
+    FixedSource source = source(script, Optional.empty());
     assertThat(source.attempt()).isInstanceOf(Attempt.Ready.class);
     Files.writeString(script, "#!/bin/sh\r\n");
     assertThat(((Attempt.Broken) source.attempt()).lines().get(0))
@@ -179,12 +173,6 @@ class FixedSourceTest {
   }
 
   private FixedSource source(Path program, Optional<BuildCommand> build) {
-    return new FixedSource(
-        new ProgramSubject(
-            SystemUnderTest.executable("node", program, List.of()),
-            directory,
-            Timeouts.MAELSTROM,
-            List.of()),
-        build);
+    return new FixedSource(Subjects.executable(program, directory), build);
   }
 }

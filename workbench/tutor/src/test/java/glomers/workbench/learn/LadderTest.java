@@ -1,12 +1,12 @@
 package glomers.workbench.learn;
 
+import static glomers.workbench.learn.Climbs.failure;
+import static glomers.workbench.learn.Climbs.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.faulty.Fault;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.gallery.Gallery;
-import glomers.workbench.learn.steps.CounterexampleFiles;
+import glomers.workbench.gallery.MistakenNode;
 import glomers.workbench.learn.steps.Got;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.RealRun;
@@ -15,7 +15,6 @@ import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
-import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.learn.watch.Hints;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
@@ -23,12 +22,10 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -143,36 +140,16 @@ class LadderTest {
   @Test
   void no_skip_is_offered_for_a_storm_that_aborts_a_required_run(@TempDir Path directory)
       throws Exception {
-    Ladder ladder = Ladder.to(Challenge.C3B);
-    Step step = step(ladder, "challenge-3b");
-    Subject subject =
-        Subjects.simulated("mine", () -> new MistakenNode("sends on for ever, but not back"));
-    StepResult result =
-        step.check()
-            .run(
-                subject,
-                ladder.judge(step),
-                new CounterexampleFiles(directory),
-                ladder.share(step));
-    assertThat(((StepResult.Failed) result).failure().kind()).isEqualTo(FindingKind.MESSAGE_STORM);
-    assertThat(new StepReport(step, result, 0).stepToSkip()).isEmpty();
+    Ladder ladder = Climbs.only(Ladder.to(Challenge.C3B), "challenge-3b");
+    StepReport report =
+        Climbs.last(ladder, Subjects.mistaken("sends on for ever, but not back"), directory);
+    assertThat(failure(report).kind()).isEqualTo(FindingKind.MESSAGE_STORM);
+    assertThat(report.stepToSkip()).isEmpty();
   }
 
   private static Optional<String> whyOptional(String step, FindingKind kind, Scenario smallest) {
-    return step(Ladder.to(Challenge.C3C), step)
-        .whyOptional(
-            new StepFailure(
-                kind,
-                kind,
-                new StepFailure.Context(false, false, false, false),
-                "",
-                new Got(""),
-                List.of(),
-                0,
-                "",
-                Optional.empty(),
-                Optional.of(
-                    new StepFailure.Simulated(smallest, Optional.empty(), List.of(), List.of()))));
+    var run = new StepFailure.Simulated(smallest, Optional.empty(), List.of(), List.of());
+    return step(Ladder.to(Challenge.C3C), step).whyOptional(failureOf(kind, Optional.of(run)));
   }
 
   @Test
@@ -279,19 +256,13 @@ class LadderTest {
   }
 
   private static StepReport failed(Step step, FindingKind kind) {
-    StepFailure failure =
-        new StepFailure(
-            kind,
-            kind,
-            new StepFailure.Context(false, false, false, false),
-            "",
-            new Got(""),
-            List.of(),
-            0,
-            "",
-            Optional.empty(),
-            Optional.empty());
-    return new StepReport(step, new StepResult.Failed(failure), 0);
+    return new StepReport(step, new StepResult.Failed(failureOf(kind, Optional.empty())), 0);
+  }
+
+  private static StepFailure failureOf(FindingKind kind, Optional<StepFailure.Simulated> run) {
+    var context = new StepFailure.Context(false, false, false, false);
+    return new StepFailure(
+        kind, kind, context, "", new Got(""), List.of(), 0, "", Optional.empty(), run);
   }
 
   @Test
@@ -313,35 +284,10 @@ class LadderTest {
   }
 
   @Test
-  void each_step_stops_at_least_two_planted_mistakes() throws Exception {
-    Path tests = Path.of("src/test/java/glomers/workbench/learn");
-    String table =
-        Files.readString(tests.resolve("MistakesTest.java"))
-            + Files.readString(tests.resolve("MissingLocksTest.java"))
-            + Files.readString(tests.resolve("EdgesTest.java"))
-            + Files.readString(tests.resolve("CrashMistakesTest.java"));
-    Set<String> tooFew = new TreeSet<>();
-    for (Step step : Ladder.all()) {
-      long rows =
-          table.lines().filter(line -> line.matches(".*\\| " + step.id() + "( +\\|.*)?")).count()
-              + Gallery.all().stream().filter(each -> each.step().equals(step.id())).count()
-              + Fault.all().stream().filter(each -> each.step().equals(step.id())).count();
-      if (rows < 2) {
-        tooFew.add(step.id());
-      }
-    }
-    assertThat(tooFew).isEmpty();
-  }
-
-  @Test
   void the_list_of_all_steps_names_each_of_them() {
     String list = LadderText.allSteps(Optional.empty()).stream().collect(Collectors.joining("\n"));
     for (Step step : Ladder.all()) {
       assertThat(list).contains("  " + step.id() + " ", step.sentence());
     }
-  }
-
-  private static Step step(Ladder ladder, String id) {
-    return ladder.steps().stream().filter(step -> step.id().equals(id)).findFirst().orElseThrow();
   }
 }

@@ -1,23 +1,17 @@
 package glomers.workbench.learn;
 
+import static glomers.workbench.learn.Climbs.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.history.ReadSnapshot;
-import glomers.workbench.learn.steps.CounterexampleFiles;
-import glomers.workbench.learn.steps.Ladder;
-import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
-import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
-import glomers.workbench.program.JavaProject;
-import glomers.workbench.program.ProgramCompiler;
+import glomers.workbench.program.Source;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.text.Line;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -153,18 +147,9 @@ class LargeFailuresTest {
   }
 
   private StepReport run(String id, String piece, String replacement) throws Exception {
-    Files.writeString(directory.resolve("Mine.java"), TREE.replace(piece, replacement));
     Subject subject =
-        Subjects.simulated("mine", ProgramCompiler.load(JavaProject.of(directory), "mine"));
-    List<Step> steps = Ladder.all().stream().filter(step -> step.id().equals(id)).toList();
-    return new Climb(
-            new Ladder(Challenge.C3E, steps), new CounterexampleFiles(directory.resolve("target")))
-        .run(subject, Climb.Listener.NONE)
-        .get(0);
-  }
-
-  private static StepFailure failure(StepReport report) {
-    return ((StepResult.Failed) report.result()).failure();
+        Subjects.simulated("mine", Source.load(directory, TREE.replace(piece, replacement)));
+    return Climbs.last(Climbs.bare(Challenge.C3E, id), subject, directory);
   }
 
   private static String text(StepFailure failure) {

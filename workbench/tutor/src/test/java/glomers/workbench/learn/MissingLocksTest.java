@@ -1,18 +1,14 @@
 package glomers.workbench.learn;
 
+import static glomers.workbench.learn.Climbs.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
-import glomers.workbench.program.JavaProject;
-import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.scenario.Challenge;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,11 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MissingLocksTest {
   /** The steps that look for missing locks. */
   private static final Ladder LADDER =
-      new Ladder(
-          Challenge.C3C,
-          Ladder.to(Challenge.C3C).steps().stream()
-              .filter(step -> List.of("concurrent", "peers", "partition").contains(step.id()))
-              .toList());
+      Climbs.only(Ladder.to(Challenge.C3C), "concurrent", "peers", "partition");
 
   private static final String RIGHT =
       """
@@ -120,7 +112,7 @@ class MissingLocksTest {
     assertThat(RIGHT).contains(old);
     StepReport last = climb(RIGHT.replace(old, by));
     assertThat(last.step().id()).as(last.toString()).isEqualTo(step);
-    StepFailure failure = ((StepResult.Failed) last.result()).failure();
+    StepFailure failure = failure(last);
     assertThat(failure.got().text())
         .contains("`" + field + "`")
         .containsPattern(
@@ -134,13 +126,6 @@ class MissingLocksTest {
   }
 
   private StepReport climb(String source) throws Exception {
-    Files.writeString(directory.resolve("Mine.java"), source);
-    Source project =
-        new ProjectSource(
-            JavaProject.of(directory), ProgramCompiler.ofThisJdk(), List.of(), List.of());
-    List<StepReport> reports =
-        new Climb(LADDER, new CounterexampleFiles(directory.resolve("target")))
-            .run(((Attempt.Ready) project.attempt()).subject(), Climb.Listener.NONE);
-    return reports.get(reports.size() - 1);
+    return Climbs.last(LADDER, Subjects.compiled(directory, source), directory);
   }
 }

@@ -1,19 +1,17 @@
 package glomers.workbench.learn;
 
 import static glomers.workbench.golden.GoldenFile.assertGolden;
+import static glomers.workbench.learn.Climbs.failure;
+import static glomers.workbench.learn.Climbs.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.instrumentation.RewrittenProgram;
-import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
-import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.ThreadFindings;
-import glomers.workbench.program.Compilation;
-import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
-import glomers.workbench.program.ProgramCompiler;
+import glomers.workbench.program.Source;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.threads.races.Races;
 import glomers.workbench.threads.races.Sharing;
@@ -67,27 +65,30 @@ class RaceCheckTest {
 
   @Test
   void a_map_without_a_lock_is_named_with_its_two_lines() throws Exception {
-    String source = Files.readString(Path.of("src/test/resources/races/BroadcastNode.java"));
-    StepReport last = climb("BroadcastNode", source);
+    Files.copy(
+        Path.of("src/test/resources/races/BroadcastNode.java"),
+        directory.resolve("BroadcastNode.java"));
+    StepReport last = Climbs.last(LADDER, Subjects.compiled(directory), directory);
     assertThat(last.step().id()).isEqualTo("concurrent");
-    String text = String.join("\n", new LadderText(LADDER, Ansi.OFF).explanation(last));
-    assertGolden("map-without-lock", text.replaceFirst("learn .* --once", "learn DIR --once"));
+
+    assertGolden(
+        "map-without-lock", text(last).replaceFirst("learn .* --once", "learn DIR --once"));
 
     String onlyOneClient =
         "This step goes beyond challenge 3a, in which a single client sends one request at a time.";
     assertThat(new LadderText(Ladder.to(Challenge.C3A), Ansi.OFF).explanation(last))
         .map(String::strip)
         .contains(onlyOneClient);
-    assertThat(last.step().whyOptional(((StepResult.Failed) last.result()).failure()))
+    assertThat(last.step().whyOptional(failure(last)))
         .as("what --json says")
         .contains(onlyOneClient);
   }
 
   @Test
   void an_order_of_calls_that_breaks_a_program_is_shown_at_its_step() throws Exception {
-    StepReport last = climb("Mine", LOOKS);
+    StepReport last = climb(LOOKS);
     assertThat(last.step().id()).isEqualTo("duplicates");
-    StepFailure failure = ((StepResult.Failed) last.result()).failure();
+    StepFailure failure = failure(last);
     assertThat(failure.kind()).hasToString("added-by-two-handlers");
     assertThat(failure.got().text()).isEqualTo("the final read on n0 shows value 1128 twice");
     assertThat(failure.counterexample())
@@ -104,10 +105,9 @@ class RaceCheckTest {
     String add = "values.add(request.body().message());";
     String replace =
         "var copy = new ArrayList<>(values); copy.add(request.body().message()); values = copy;";
-    StepReport last = climb("Mine", LOOKS.replace(add, replace));
+    StepReport last = climb(LOOKS.replace(add, replace));
     assertThat(last.step().id()).isEqualTo("concurrent");
-    assertThat(((StepResult.Failed) last.result()).failure().got().text())
-        .contains("is lost: n0 acknowledged it");
+    assertThat(failure(last).got().text()).contains("is lost: n0 acknowledged it");
   }
 
   @Test
@@ -121,11 +121,10 @@ class RaceCheckTest {
         }
         """;
 
-    StepReport last = climb("Mine", LOOKS.replace("node.send(peer, request.body())", locks));
+    StepReport last = climb(LOOKS.replace("node.send(peer, request.body())", locks));
 
     assertThat(last.step().id()).isEqualTo("peers");
-    assertThat(((StepResult.Failed) last.result()).failure().got().text())
-        .contains("are deadlocked");
+    assertThat(failure(last).got().text()).contains("are deadlocked");
   }
 
   @ParameterizedTest
@@ -159,10 +158,8 @@ class RaceCheckTest {
 
   @Test
   void two_calls_that_each_wait_for_ever_are_not_a_deadlock() throws Exception {
-    Files.writeString(directory.resolve("Mine.java"), sending("RPC.toCompletableFuture().join();"));
-    Compilation compiled = ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
-    ThreadFindings threads =
-        new ThreadFindings(LoadedProgram.load((Compilation.Compiled) compiled), List.of());
+    LoadedProgram program = Source.load(directory, sending("RPC.toCompletableFuture().join();"));
+    ThreadFindings threads = new ThreadFindings(program, List.of());
     assertThat(threads.interleaving(Sharing.PEERS).orElseThrow().failure().text())
         .startsWith("a thread waits forever at Mine.java:21");
   }
@@ -185,9 +182,9 @@ class RaceCheckTest {
   }
 
   private StepFailure failureOfSending(String code) throws Exception {
-    StepReport last = climb("Mine", sending(code));
+    StepReport last = climb(sending(code));
     assertThat(last.step().id()).isEqualTo("peers");
-    return ((StepResult.Failed) last.result()).failure();
+    return failure(last);
   }
 
   private static String sending(String code) {
@@ -202,10 +199,9 @@ class RaceCheckTest {
         LOOKS
             .replace("CopyOnWriteArrayList", "ArrayList")
             .replace("if (!values.contains(request.body().message()))", "synchronized (values)");
-    Files.writeString(directory.resolve("Mine.java"), storm);
-    Compilation compilation = ProgramCompiler.ofThisJdk().compile(JavaProject.of(directory));
     assertThat(
-            Races.find(RewrittenProgram.of((Compilation.Compiled) compilation, List.of())).races())
+            Races.find(RewrittenProgram.of(Source.load(directory, storm).compiled(), List.of()))
+                .races())
         .singleElement()
         .satisfies(
             race -> assertThat(race.text()).contains("`values`", "by a lambda in `start` ("));
@@ -255,7 +251,7 @@ class RaceCheckTest {
           }
         }\
         """;
-    return ((StepResult.Failed) climb("Mine", source.formatted(members, read)).result()).failure();
+    return failure(climb(source.formatted(members, read)));
   }
 
   private List<String> markedLines(StepFailure failure) throws Exception {
@@ -269,14 +265,7 @@ class RaceCheckTest {
     return marked;
   }
 
-  private StepReport climb(String name, String text) throws Exception {
-    Files.writeString(directory.resolve(name + ".java"), text);
-    Source source =
-        new ProjectSource(
-            JavaProject.of(directory), ProgramCompiler.ofThisJdk(), List.of(), List.of());
-    List<StepReport> reports =
-        new Climb(LADDER, new CounterexampleFiles(directory.resolve("target")))
-            .run(((Attempt.Ready) source.attempt()).subject(), Climb.Listener.NONE);
-    return reports.get(reports.size() - 1);
+  private StepReport climb(String source) throws Exception {
+    return Climbs.last(LADDER, Subjects.compiled(directory, source), directory);
   }
 }

@@ -2,16 +2,13 @@ package glomers.workbench.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.program.executable.BuildCommand;
 import glomers.workbench.program.executable.ProjectFiles;
-import glomers.workbench.run.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,7 +78,6 @@ class RecordedSourcesTest {
   }
 
   private FixedSource source(Path binary, Optional<BuildCommand> build) {
-    SystemUnderTest system = SystemUnderTest.executable("node", binary, List.of());
-    return new FixedSource(new ProgramSubject(system, top, Timeouts.MAELSTROM, List.of()), build);
+    return new FixedSource(Subjects.executable(binary, top), build);
   }
 }

@@ -1,13 +1,13 @@
 package glomers.workbench.learn;
 
+import static glomers.workbench.learn.Climbs.failure;
+import static glomers.workbench.learn.Climbs.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.faulty.FaultyNode;
 import glomers.workbench.finding.Finding;
-import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.StepReport;
-import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.scenario.Challenge;
 import java.nio.file.Path;
@@ -16,21 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine.Help.Ansi;
 
 /** A habit that only costs messages stops no program. */
 class RemarksTest {
-  private static final Ladder LADDER = short3b();
+  /** The steps of 3a and 3b that a process needs the least time for. */
+  private static final Ladder LADDER =
+      Climbs.only(Ladder.to(Challenge.C3B), "stores", "peers", "duplicates", "storm");
 
   @TempDir private Path directory;
-
-  /** The steps of 3a and 3b that a process needs the least time for. */
-  private static Ladder short3b() {
-    List<String> ids = List.of("stores", "peers", "duplicates", "storm");
-    return new Ladder(
-        Challenge.C3B,
-        Ladder.to(Challenge.C3B).steps().stream().filter(step -> ids.contains(step.id())).toList());
-  }
 
   @ParameterizedTest
   @CsvSource(
@@ -42,7 +35,7 @@ class RemarksTest {
           """)
   void a_simulated_program_passes_with_one_remark(
       String habit, String step, String kind, String words) throws Exception {
-    assertRemark(Subjects.simulated("mine", () -> new MistakenNode(habit)), step, kind, words);
+    assertRemark(Subjects.mistaken(habit), step, kind, words);
   }
 
   @ParameterizedTest
@@ -59,21 +52,19 @@ class RemarksTest {
           """)
   void a_process_passes_with_one_remark(String habit, String step, String kind, String words)
       throws Exception {
-    assertRemark(new LineSubject("mine", () -> new FaultyNode(habit)), step, kind, words);
+    assertRemark(Subjects.lines(() -> new FaultyNode(habit)), step, kind, words);
   }
 
   @Test
   void what_only_a_later_challenge_asks_for_is_a_remark() throws Exception {
-    assertThat(
-            remarkOfFirstStep(
-                Subjects.simulated("mine", () -> new MistakenNode("shows each value twice"))))
+    assertThat(remarkOfFirstStep(Subjects.mistaken("shows each value twice")))
         .contains("more than once")
         .endsWith(". A later step, in challenge 3b, expects no duplicate values in a read");
   }
 
   @Test
   void a_habit_that_fails_no_later_step_is_not_said_to() throws Exception {
-    assertThat(remarkOfFirstStep(new LineSubject("mine", () -> new FaultyNode("sends-to-itself"))))
+    assertThat(remarkOfFirstStep(Subjects.lines(() -> new FaultyNode("sends-to-itself"))))
         .contains("sent itself a message")
         .doesNotContain("A later step");
   }
@@ -81,8 +72,7 @@ class RemarksTest {
   /** The step must pass, with exactly one remark. */
   private String remarkOfFirstStep(Subject subject) throws Exception {
     Ladder first = new Ladder(Challenge.C3A, LADDER.steps().subList(0, 1));
-    List<StepReport> reports =
-        new Climb(first, new CounterexampleFiles(directory)).run(subject, Climb.Listener.NONE);
+    List<StepReport> reports = Climbs.climb(first, subject, directory);
     assertThat(reports).singleElement().matches(StepReport::passed);
     assertThat(reports.get(0).remarks()).hasSize(1);
     return reports.get(0).remarks().get(0).message();
@@ -90,14 +80,13 @@ class RemarksTest {
 
   private void assertRemark(Subject subject, String step, String kind, String words)
       throws Exception {
-    List<StepReport> reports =
-        new Climb(LADDER, new CounterexampleFiles(directory)).run(subject, Climb.Listener.NONE);
+    List<StepReport> reports = Climbs.climb(LADDER, subject, directory);
     assertThat(reports).as(reports.toString()).hasSize(4).allMatch(StepReport::passed);
     List<StepReport> remarked =
         reports.stream().filter(report -> !report.remarks().isEmpty()).toList();
     assertThat(remarked).extracting(report -> report.step().id()).containsExactly(step);
     assertThat(remarked.get(0).remarks()).extracting(Finding::kind).containsExactly(kind);
-    assertThat(new LadderText(LADDER, Ansi.OFF).explanation(remarked.get(0)))
+    assertThat(text(remarked.get(0)).lines())
         .singleElement()
         .asString()
         .startsWith("          remark    ")
@@ -108,11 +97,7 @@ class RemarksTest {
   void a_habit_that_leaves_a_client_without_its_answer_is_the_reason_of_the_failure()
       throws Exception {
     List<StepReport> reports =
-        new Climb(LADDER, new CounterexampleFiles(directory))
-            .run(
-                new LineSubject("mine", () -> new FaultyNode("no-in-reply-to")),
-                Climb.Listener.NONE);
-    assertThat(((StepResult.Failed) reports.get(0).result()).failure().got().text())
-        .contains("without in_reply_to");
+        Climbs.climb(LADDER, Subjects.lines(() -> new FaultyNode("no-in-reply-to")), directory);
+    assertThat(failure(reports.get(0)).got().text()).contains("without in_reply_to");
   }
 }

@@ -1,5 +1,6 @@
 package glomers.workbench.learn;
 
+import static glomers.workbench.learn.Climbs.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,7 +23,7 @@ import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.TestRun;
-import glomers.workbench.run.Timeouts;
+import glomers.workbench.run.TestRuns;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import java.nio.file.Files;
@@ -85,8 +86,7 @@ class SideBySideTest {
         throws InterruptedException {
       Scenario scenario = run.scenario();
       LineCluster cluster = new LineCluster(loop, scenario.nodeIds(), () -> node.apply(run));
-      TestRun test =
-          new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, operation -> {}, journal);
+      TestRun test = TestRuns.of(scenario, loop, cluster, journal);
       test.endWhenFailed();
       return test.run();
     }
@@ -126,7 +126,7 @@ class SideBySideTest {
         climb(new Climb(LADDER, new CounterexampleFiles(directory)), subject);
     StepReport last = reports.get(reports.size() - 1);
     assertThat(last.step().id()).isEqualTo("stores");
-    assertThat(((StepResult.Failed) last.result()).failure().got().text())
+    assertThat(failure(last).got().text())
         .isEqualTo("n0 answered a read with the error \"not-supported\": no read here");
     assertThat(directory.resolve("runs")).doesNotExist();
     assertThat(directory.resolve("counterexample.json")).exists();
@@ -214,17 +214,8 @@ class SideBySideTest {
 
   /** The result of the first step that broadcasts and reads. */
   private StepResult stores(Subject subject, boolean isBusy) throws Exception {
-    Ladder ladder = Ladder.to(Challenge.C3A);
-    try (SideBySide runs =
-        new SideBySide(
-            ladder,
-            subject,
-            directory.resolve("runs"),
-            Optional.empty(),
-            () -> isBusy,
-            new StartGate(1))) {
-      return runs.report(ladder.steps().get(2), new CounterexampleFiles(directory)).result();
-    }
+    Ladder ladder = Climbs.only(Ladder.to(Challenge.C3A), "stores");
+    return Climbs.lastIfBusy(isBusy, ladder, subject, directory).result();
   }
 
   @Test
@@ -275,19 +266,7 @@ class SideBySideTest {
                     : new LibraryNode(LibraryNode.Library.GO),
             new ConcurrentLinkedQueue<>(),
             run -> {});
-    CounterexampleFiles files = new CounterexampleFiles(directory);
-    try (SideBySide runs =
-        new SideBySide(
-            ladder,
-            subject,
-            directory.resolve("runs"),
-            Optional.empty(),
-            () -> true,
-            new StartGate(1))) {
-      for (Step step : ladder.steps()) {
-        assertThat(runs.report(step, files).passed()).as(step.id()).isTrue();
-      }
-    }
+    assertThat(Climbs.lastIfBusy(true, ladder, subject, directory).passed()).isTrue();
     assertThat(tries).hasValue(2);
   }
 

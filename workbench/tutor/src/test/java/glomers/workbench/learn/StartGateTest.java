@@ -1,6 +1,6 @@
 package glomers.workbench.learn;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static glomers.workbench.message.Packets.packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.journal.Journal;
@@ -80,9 +80,8 @@ class StartGateTest {
     return turn;
   }
 
-  private static Journal.Entry message(String node, String type) throws Exception {
-    String line = "{'src':'%s','dest':'c0','body':{'type':'%s'}}".formatted(node, type);
-    Packet packet = Packet.parse(line.replace('\'', '"').getBytes(UTF_8));
+  private static Journal.Entry message(String node, String type) {
+    Packet packet = packet(node, "c0", "{'type':'%s'}".formatted(type));
     return new Journal.Entry(0, packet, 0, 0, Optional.empty());
   }
 }

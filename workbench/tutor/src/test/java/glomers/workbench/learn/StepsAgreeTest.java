@@ -1,25 +1,26 @@
 package glomers.workbench.learn;
 
+import static glomers.workbench.learn.Climbs.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
-import glomers.common.node.NodeProgram;
+import glomers.common.node.Request;
 import glomers.common.protocol.Body;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.journal.Journal;
-import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.RealRun;
 import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.run.Outcome;
-import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -53,16 +54,9 @@ class StepsAgreeTest {
 
   @Test
   void a_simulated_program_meets_clients_that_use_the_same_msg_id() throws Exception {
-    Subject subject = Subjects.simulated("mine", StepsAgreeTest::dropsKnownIds);
-    Ladder ladder = Ladder.to(Challenge.C3A);
-    Step step = step(ladder, "concurrent");
-    assertThat(
-            step.check()
-                .run(
-                    subject,
-                    ladder.judge(step),
-                    new CounterexampleFiles(directory),
-                    ladder.share(step)))
+    Subject subject = Subjects.simulated("mine", DropsKnownIds::new);
+    Ladder ladder = Climbs.only(Ladder.to(Challenge.C3A), "concurrent");
+    assertThat(Climbs.last(ladder, subject, directory).result())
         .isInstanceOf(StepResult.Failed.class);
   }
 
@@ -80,32 +74,23 @@ class StepsAgreeTest {
     assertThat(passes).isEqualTo(namesBatch);
   }
 
-  private static Step step(Ladder ladder, String id) {
-    return ladder.steps().stream().filter(it -> it.id().equals(id)).findFirst().orElseThrow();
-  }
+  private static final class DropsKnownIds extends SendsOnce {
+    private final Set<Long> ids = new HashSet<>();
 
-  private static NodeProgram dropsKnownIds() {
-    Map<Long, Long> values = new LinkedHashMap<>(); // by msg_id
-    SampleProgram program =
-        (node, args) -> {
-          node.on(Body.Topology.class, it -> node.reply(it, new Body.TopologyOk()));
-          node.on(
-              Body.Read.class, it -> node.reply(it, new Body.ReadOk(List.copyOf(values.values()))));
-          node.on(
-              Body.Broadcast.class,
-              it -> {
-                values.putIfAbsent(it.msgId().orElseThrow(), it.body().message());
-                node.reply(it, new Body.BroadcastOk());
-              });
-        };
-    return program;
+    @Override
+    protected void broadcast(Request<Body.Broadcast> request) {
+      if (ids.add(request.msgId().orElseThrow())) {
+        values.add(request.body().message());
+      }
+      reply(request, new Body.BroadcastOk());
+    }
   }
 
   /** Floods, and repeats each peer's batch every 100 ms until a receipt arrives. */
-  private static final class Batcher implements SampleProgram {
+  private static final class Batcher extends SendsOnce {
     private final boolean namesBatch;
     private final String unreadable;
-    private final Set<Long> values = new LinkedHashSet<>();
+
     private final Map<String, Set<Long>> unconfirmed = new LinkedHashMap<>();
     private final Map<String, List<Long>> lastSent = new LinkedHashMap<>();
 
@@ -121,26 +106,12 @@ class StepsAgreeTest {
     }
 
     @Override
-    public void start(Node node, List<String> args) {
-      node.on(Body.Topology.class, it -> node.reply(it, new Body.TopologyOk()));
-      node.on(
-          Body.Read.class,
-          it ->
-              node.reply(
-                  it,
-                  node.id().equals(unreadable)
-                      ? new Body.Error(11, "not ready")
-                      : new Body.ReadOk(List.copyOf(values))));
-      node.on(
-          Body.Broadcast.class,
-          it -> {
-            add(node, it.body().message(), "");
-            node.reply(it, new Body.BroadcastOk());
-          });
+    public void start(Node started, List<String> args) {
+      super.start(started, args);
       node.on(
           Batch.class,
           it -> {
-            it.body().values().forEach(value -> add(node, value, it.src()));
+            it.body().values().forEach(value -> add(value, it.src()));
             node.send(it.src(), new Receipt(it.body().values()));
           });
       node.on(
@@ -150,17 +121,31 @@ class StepsAgreeTest {
                   .forEach(unconfirmed.get(it.src())::remove));
       node.every(
           Duration.ofMillis(100),
-          () -> unconfirmed.forEach((peer, batch) -> send(node, peer, List.copyOf(batch))));
+          () -> unconfirmed.forEach((peer, batch) -> flush(peer, List.copyOf(batch))));
     }
 
-    private void send(Node node, String peer, List<Long> batch) {
+    @Override
+    protected void read(Request<Body.Read> request) {
+      boolean refuses = node.id().equals(unreadable);
+      reply(
+          request,
+          refuses ? new Body.Error(11, "not ready") : new Body.ReadOk(List.copyOf(values)));
+    }
+
+    @Override
+    protected void broadcast(Request<Body.Broadcast> request) {
+      add(request.body().message(), "");
+      reply(request, new Body.BroadcastOk());
+    }
+
+    private void flush(String peer, List<Long> batch) {
       if (!batch.isEmpty()) {
         lastSent.put(peer, batch);
         node.send(peer, new Batch(batch));
       }
     }
 
-    private void add(Node node, long value, String from) {
+    private void add(long value, String from) {
       if (values.add(value)) {
         node.peers().stream()
             .filter(peer -> !peer.equals(from))

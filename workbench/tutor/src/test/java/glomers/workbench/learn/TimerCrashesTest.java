@@ -1,30 +1,22 @@
 package glomers.workbench.learn;
 
+import static glomers.workbench.learn.Climbs.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.learn.steps.CounterexampleFiles;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.StepReport;
-import glomers.workbench.program.JavaProject;
-import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.scenario.Challenge;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine.Help.Ansi;
 
 /** The steps of {@code crash} find mistakes in code that only a timer sets off. */
 @Tag("slow")
 class TimerCrashesTest {
-  private static final Ladder LADDER =
-      new Ladder(
-          Challenge.CRASH,
-          Ladder.all().stream().filter(it -> it.id().matches("safe|replies|blackout")).toList());
+  private static final Ladder LADDER = Climbs.bare(Challenge.CRASH, "safe", "replies", "blackout");
 
   /**
    * Pushes its log to its peers, or polls theirs. It syncs in its handlers, or in groups. Its
@@ -162,21 +154,8 @@ class TimerCrashesTest {
         .contains("before its record was synced");
   }
 
-  private static String text(StepReport report) {
-    return String.join("\n", new LadderText(LADDER, Ansi.OFF).explanation(report));
-  }
-
   private StepReport climb(String design, int millis) throws Exception {
-    Files.writeString(directory.resolve("Mine.java"), PROGRAM.formatted(design, millis));
-    Source source =
-        new ProjectSource(
-            JavaProject.of(directory), ProgramCompiler.ofThisJdk(), List.of(), List.of());
-    List<StepReport> reports =
-        new Climb(LADDER, new CounterexampleFiles(directory.resolve("target")))
-            .run(((Attempt.Ready) source.attempt()).subject(), Climb.Listener.NONE);
-    return reports.stream()
-        .filter(StepReport::stops)
-        .findFirst()
-        .orElse(reports.get(reports.size() - 1));
+    return Climbs.last(
+        LADDER, Subjects.compiled(directory, PROGRAM.formatted(design, millis)), directory);
   }
 }

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.gallery.MistakenNode;
 import glomers.workbench.journal.Journal;
-import glomers.workbench.learn.MistakenNode;
 import glomers.workbench.learn.Subjects;
 import glomers.workbench.report.CostTable;
 import glomers.workbench.report.ProgramSweep;
+import glomers.workbench.run.SampleProgram;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.nio.file.Path;
@@ -74,7 +75,7 @@ class CostSeedsTest {
   @Test
   void a_check_runs_no_further_seed_once_messages_and_their_bytes_have_spent_the_share()
       throws Exception {
-    Subject subject = Subjects.simulated("mine", () -> new MistakenNode("none"));
+    Subject subject = Subjects.mistaken("none");
     ScenarioCheck check = new ScenarioCheck(6, seed -> Scenarios.peers(3), List.of());
     long messages = subject.run(Scenarios.peers(3), Journal.NONE).net().servers().sent();
     StepJudge judge = new StepJudge(Set.of(), Map.of());
@@ -103,11 +104,7 @@ class CostSeedsTest {
             new WorkShare(share));
   }
 
-  private static final class ThrowsHarmlessly implements NodeProgram {
-    @Override
-    public String name() {
-      return "mine";
-    }
+  private static final class ThrowsHarmlessly implements SampleProgram {
 
     @Override
     public void start(Node node, List<String> args) {

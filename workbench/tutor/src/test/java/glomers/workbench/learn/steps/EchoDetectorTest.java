@@ -1,10 +1,10 @@
 package glomers.workbench.learn.steps;
 
+import static glomers.workbench.message.Packets.packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.journal.Journal;
 import glomers.workbench.message.Packet;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -63,8 +63,7 @@ class EchoDetectorTest {
   }
 
   private void deliver(String src, String dest, String body, long afterMillis) throws Exception {
-    String line = "{\"src\":\"%s\",\"dest\":\"%s\",\"body\":%s}".formatted(src, dest, body);
-    Packet packet = Packet.parse(line.getBytes(StandardCharsets.UTF_8));
+    Packet packet = packet(src, dest, body);
     long sent = TimeUnit.MILLISECONDS.toNanos(afterMillis);
     detector.add(new Journal.Entry(id, packet, sent, sent, Optional.empty()));
   }

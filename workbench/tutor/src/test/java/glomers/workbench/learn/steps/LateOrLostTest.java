@@ -1,17 +1,18 @@
 package glomers.workbench.learn.steps;
 
 import static glomers.workbench.golden.GoldenFile.assertGolden;
+import static glomers.workbench.learn.Climbs.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
-import glomers.common.node.NodeProgram;
+import glomers.common.node.Request;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
 import glomers.common.protocol.Body.Read;
-import glomers.common.protocol.Body.ReadOk;
-import glomers.common.protocol.Body.TopologyOk;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.journal.Journal;
+import glomers.workbench.learn.Climbs;
 import glomers.workbench.learn.Subjects;
 import glomers.workbench.learn.watch.Hints;
 import glomers.workbench.scenario.Challenge;
@@ -23,8 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,19 +73,12 @@ class LateOrLostTest {
 
   @Test
   void a_late_value_fails_its_step_with_hints_on_waits() throws Exception {
-    Ladder ladder = Ladder.to(Challenge.C3C);
-    Step step = ladder.steps().get(ladder.steps().size() - 1);
-    StepResult result =
-        new ScenarioCheck(1, seed -> CUT, List.of())
-            .run(
-                subject("backs off", 250),
-                ladder.judge(step),
-                new CounterexampleFiles(directory),
-                ladder.share(step));
-
-    assertGolden("late", ((StepResult.Failed) result).failure().counterexample());
-    assertThat(
-            String.join("\n", Hints.of(new StepReport(step, result, 0), Optional.empty()).texts()))
+    Check cut = new ScenarioCheck(1, seed -> CUT, List.of());
+    StepReport report =
+        Climbs.check(
+            Ladder.to(Challenge.C3C), "challenge-3c", cut, subject("backs off", 250), directory);
+    assertGolden("late", failure(report).counterexample());
+    assertThat(String.join("\n", Hints.of(report, Optional.empty()).texts()))
         .contains("Does the delay grow")
         .doesNotContain("give up");
   }
@@ -106,11 +98,10 @@ class LateOrLostTest {
   record Encoded(String text) implements Body {}
 
   /** Doubles its wait after each attempt, unless its habit says otherwise. */
-  private static final class Retrying implements NodeProgram {
-    private final Set<Long> values = new TreeSet<>();
+  private static final class Retrying extends SendsOnce {
+
     private final String habit;
     private final Duration firstWait;
-    private Node node;
 
     Retrying(String habit, Duration firstWait) {
       this.habit = habit;
@@ -118,38 +109,30 @@ class LateOrLostTest {
     }
 
     @Override
-    public String name() {
-      return "mine";
+    public void start(Node started, List<String> args) {
+      super.start(started, args);
+      node.on(Encoded.class, request -> values.add((long) request.body().text().length()));
+      if (habit.equals("is busy")) {
+        tick();
+      }
     }
 
     @Override
-    public void start(Node node, List<String> args) {
-      this.node = node;
-      node.on(Body.Topology.class, request -> node.reply(request, new TopologyOk()));
-      node.on(Encoded.class, request -> values.add((long) request.body().text().length()));
-      node.on(
-          Read.class,
-          request -> {
-            node.reply(request, new ReadOk(List.copyOf(values)));
-            if (habit.equals("resends at a read")) {
-              values.forEach(value -> spread(value, firstWait));
-            }
-          });
-      node.on(
-          Broadcast.class,
-          request -> {
-            long value = request.body().message();
-            boolean isGossip = node.peers().contains(request.src());
-            if (!isGossip || !habit.equals("drops gossip")) {
-              values.add(value);
-            }
-            if (!isGossip) {
-              spread(value, firstWait);
-              node.reply(request, new BroadcastOk());
-            }
-          });
-      if (habit.equals("is busy")) {
-        tick();
+    protected void read(Request<Read> request) {
+      super.read(request);
+      if (habit.equals("resends at a read")) {
+        values.forEach(value -> spread(value, firstWait));
+      }
+    }
+
+    @Override
+    protected void broadcast(Request<Broadcast> request) {
+      if (!isFromPeer(request) || !habit.equals("drops gossip")) {
+        values.add(request.body().message());
+      }
+      if (!isFromPeer(request)) {
+        spread(request.body().message(), firstWait);
+        reply(request, new BroadcastOk());
       }
     }
 

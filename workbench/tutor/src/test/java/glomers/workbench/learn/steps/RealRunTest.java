@@ -2,21 +2,16 @@ package glomers.workbench.learn.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.common.node.NodeProgram;
 import glomers.workbench.correct.LibraryNode;
 import glomers.workbench.correct.Scripts;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.journal.Journal;
-import glomers.workbench.learn.MistakenNode;
-import glomers.workbench.learn.ProgramSubject;
 import glomers.workbench.learn.Subjects;
 import glomers.workbench.lines.LineProcess;
-import glomers.workbench.loop.EventLoop;
 import glomers.workbench.network.Lateness;
-import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;
-import glomers.workbench.run.Simulation;
+import glomers.workbench.run.TestRuns;
 import glomers.workbench.run.Timeouts;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
@@ -25,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,15 +36,7 @@ class RealRunTest {
   @Test
   @Tag("slow")
   void a_program_that_ends_when_nobody_asks_passes_only_without_the_silence() throws Exception {
-    Scripts.assumePython();
-    List<String> command = Scripts.python("mistakes", "mistaken.py ends-in-silence");
-    Subject subject =
-        new ProgramSubject(
-            SystemUnderTest.executable(
-                "node", Path.of(command.get(0)), command.subList(1, command.size())),
-            directory,
-            PATIENT,
-            List.of());
+    Subject subject = Subjects.python("mistaken.py", "ends-in-silence", PATIENT, directory);
     RealRun run = RealRun.of(Scenarios.conversation());
     assertThat(run.start(subject, own("short")).failure(JUDGE)).isEmpty();
     assertThat(run.with(RealRun.Trait.SILENT).start(subject, own("silent")).failure(JUDGE))
@@ -63,7 +49,14 @@ class RealRunTest {
   void late_deliveries_leave_the_targets_undecided_but_excuse_no_wrong_value() throws Exception {
     Lateness late = new Lateness();
     late.add(0, Scenario.seconds(1));
-    Subject slow = new Observed(() -> new MistakenNode("waits a second before it sends"), late);
+    Subject simulated = Subjects.mistaken("waits a second before it sends");
+    Subject slow =
+        new Subjects.Fake(
+            simulated.program(),
+            (scenario, _, loop) -> {
+              Outcome run = simulated.run(scenario, Journal.NONE, loop);
+              return TestRuns.observing(run, late, run.findings(), run.exceptions());
+            });
     RealRun.Completed ended = RealRun.of(Scenarios.full(Challenge.C3D, 0)).start(slow, own("3d"));
     assertThat(ended.isInDoubt(JUDGE)).isTrue();
     Finding wrong = new Finding(FindingKind.UNEXPECTED_VALUE, "n0 showed 424242");
@@ -82,50 +75,10 @@ class RealRunTest {
             Scripts.python("correct", "spelling.py spaced"),
             LineProcess.command(LibraryNode.class));
     for (List<String> command : commands) {
-      Subject subject =
-          new ProgramSubject(
-              SystemUnderTest.executable(
-                  "node", Path.of(command.get(0)), command.subList(1, command.size())),
-              directory,
-              PATIENT,
-              List.of());
+      Subject subject = Subjects.process(command, PATIENT, directory);
       assertThat(run.start(subject, own("run" + commands.indexOf(command))).failure(JUDGE))
           .as(command.toString())
           .isEmpty();
-    }
-  }
-
-  /** A simulated program, with what only a run in real time could show. */
-  private record Observed(Supplier<NodeProgram> nodes, Lateness lateness) implements Subject {
-    @Override
-    public SystemUnderTest program() {
-      return Subjects.simulated("observed", nodes).program();
-    }
-
-    @Override
-    public EventLoop loop() {
-      return EventLoop.virtual();
-    }
-
-    @Override
-    public Outcome run(Scenario scenario, Journal journal, EventLoop loop) {
-      Outcome run = Simulation.run(scenario, nodes);
-      return new Outcome(
-          run.scenario(),
-          run.history(),
-          run.workload(),
-          run.stats(),
-          run.availability(),
-          run.net(),
-          lateness,
-          run.injectedFaults(),
-          run.quiescence(),
-          run.findings(),
-          run.exceptions(),
-          run.completed(),
-          run.abortedBy(),
-          run.schedule(),
-          run.isSimulated());
     }
   }
 

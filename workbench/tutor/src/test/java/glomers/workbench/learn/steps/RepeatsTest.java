@@ -3,10 +3,10 @@ package glomers.workbench.learn.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
-import glomers.common.node.NodeProgram;
 import glomers.common.protocol.Body;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScheduledOperation;
@@ -29,16 +29,11 @@ class RepeatsTest {
   }
 
   /** Answers only its first few broadcasts. */
-  private static final class Halting implements NodeProgram {
+  private static final class Halting implements SampleProgram {
     private int repliesLeft;
 
     Halting(int replies) {
       repliesLeft = replies;
-    }
-
-    @Override
-    public String name() {
-      return "halting";
     }
 
     @Override

@@ -3,20 +3,22 @@ package glomers.workbench.learn.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.Node;
+import glomers.common.node.Request;
 import glomers.common.protocol.Body;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.LoggedException.Source;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.Findings;
+import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.learn.Subjects;
 import glomers.workbench.run.Analysis;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.RelayNode;
 import glomers.workbench.run.SampleProgram;
 import glomers.workbench.run.Simulation;
+import glomers.workbench.run.TestRuns;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,26 +47,11 @@ class StepJudgeTest {
   }
 
   /** Correct, except that n0 is never ready for a read. */
-  private static final class RefusesReads implements SampleProgram {
-    private final List<Long> values = new ArrayList<>();
-
+  private static final class RefusesReads extends SendsOnce {
     @Override
-    public void start(Node node, List<String> args) {
-      node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
-      node.on(
-          Body.Broadcast.class,
-          request -> {
-            values.add(request.body().message());
-            if (!node.peers().contains(request.src())) {
-              node.peers().forEach(peer -> node.send(peer, request.body()));
-              node.reply(request, new Body.BroadcastOk());
-            }
-          });
+    protected void read(Request<Body.Read> request) {
       Body refusal = new Body.Error(11, "not ready");
-      node.on(
-          Body.Read.class,
-          request ->
-              node.reply(request, node.id().equals("n0") ? refusal : new Body.ReadOk(values)));
+      reply(request, node.id().equals("n0") ? refusal : new Body.ReadOk(List.copyOf(values)));
     }
   }
 
@@ -122,21 +109,6 @@ class StepJudgeTest {
             ScenarioBuilder.of(Challenge.C3A).seconds(1).seed(1).build(),
             RelayNode::new,
             List.of());
-    return new Outcome(
-        run.scenario(),
-        run.history(),
-        run.workload(),
-        run.stats(),
-        run.availability(),
-        run.net(),
-        run.lateness(),
-        run.injectedFaults(),
-        run.quiescence(),
-        findings.list(),
-        thrown,
-        true,
-        run.abortedBy(),
-        run.schedule(),
-        run.isSimulated());
+    return TestRuns.observing(run, run.lateness(), findings.list(), thrown);
   }
 }

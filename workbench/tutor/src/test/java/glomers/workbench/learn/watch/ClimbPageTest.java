@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.learn.FixedSource;
-import glomers.workbench.learn.MistakenNode;
 import glomers.workbench.learn.Source;
 import glomers.workbench.learn.Subjects;
 import glomers.workbench.learn.steps.Ladder;
@@ -19,7 +18,7 @@ class ClimbPageTest {
 
   @Test
   void a_long_climb_shows_how_far_it_is_and_keeps_what_the_climb_before_it_said() throws Exception {
-    Source source = new FixedSource(Subjects.simulated("mine", () -> new MistakenNode("none")));
+    Source source = new FixedSource(Subjects.mistaken("none"));
     ClimbPage page =
         new ClimbPage(source, Ladder.to(Challenge.C3A), LearnProgress.in(directory), directory);
     page.showBroken(List.of("mine does not compile"));

@@ -3,7 +3,7 @@ package glomers.workbench.learn.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.NodeProgram;
-import glomers.workbench.learn.MistakenNode;
+import glomers.workbench.gallery.MistakenNode;
 import glomers.workbench.learn.Subjects;
 import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.program.SystemUnderTest;
@@ -42,7 +42,8 @@ class CostsTest {
   @ParameterizedTest
   @ValueSource(strings = {ENDLESS, "never stores"})
   void json_has_no_costs_without_figures(String mistake) {
-    assertThat(costs.runOnce(subject(mistake), Optional.empty()).flatMap(Costs::json)).isEmpty();
+    assertThat(costs.runOnce(Subjects.mistaken(mistake), Optional.empty()).flatMap(Costs::json))
+        .isEmpty();
   }
 
   @ParameterizedTest
@@ -51,7 +52,8 @@ class CostsTest {
       int latency, boolean isUsed) {
     Scenario scenario = ScenarioBuilder.of(Challenge.C3B).strict().latency(latency).build();
     Outcome right = Simulation.run(scenario, () -> new MistakenNode("none"));
-    Outcome run = costs.runOnce(subject("never stores"), Optional.of(right)).orElseThrow();
+    Outcome run =
+        costs.runOnce(Subjects.mistaken("never stores"), Optional.of(right)).orElseThrow();
     assertThat(Costs.json(run).isPresent()).isEqualTo(isUsed);
   }
 
@@ -73,12 +75,8 @@ class CostsTest {
     assertThat(table.notes()).anyMatch(it -> it.contains("ran out of memory before seed 0 ended"));
   }
 
-  private static Subject subject(String mistake) {
-    return Subjects.simulated("mine", () -> new MistakenNode(mistake));
-  }
-
   private Costs.Table ofOneRun(String mistake) {
-    Subject subject = subject(mistake);
+    Subject subject = Subjects.mistaken(mistake);
     return costs.ofOneRun(subject, costs.runOnce(subject, Optional.empty()).orElseThrow());
   }
 

@@ -2,22 +2,16 @@ package glomers.workbench.learn.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import glomers.workbench.journal.Journal;
 import glomers.workbench.learn.Attempt;
 import glomers.workbench.learn.FixedSource;
 import glomers.workbench.learn.LadderText;
-import glomers.workbench.learn.MistakenNode;
 import glomers.workbench.learn.Source;
 import glomers.workbench.learn.Status;
 import glomers.workbench.learn.Subjects;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.Subject;
-import glomers.workbench.loop.EventLoop;
-import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Challenge;
-import glomers.workbench.scenario.Scenario;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -50,6 +44,7 @@ class LoopTest {
   private Path program;
   private final BlockingQueue<Character> keys = new LinkedBlockingQueue<>();
   private long saves;
+  private CompletableFuture<Loop.End> end;
 
   @BeforeEach
   void save() throws IOException {
@@ -59,8 +54,7 @@ class LoopTest {
 
   @Test
   void a_save_makes_it_climb_again_and_the_first_failing_step_is_explained() throws Exception {
-    Loop loop = loop(Optional.empty());
-    CompletableFuture<Loop.End> end = run(loop);
+    run(loop(Optional.empty()));
     assertThat(screen.until(KEYS))
         .startsWith("watching program in " + directory + "\n")
         .containsPattern("on this page:\\s+file:.*index.html\n")
@@ -90,8 +84,7 @@ class LoopTest {
             What comes next:
               ./glomers new 3b
             """);
-    keys.add('q');
-    assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.PASSED);
+    assertThat(quit()).isEqualTo(Loop.End.PASSED);
   }
 
   @Tag("slow")
@@ -104,43 +97,37 @@ class LoopTest {
             .filter(step -> step.check().isForProcesses())
             .limit(1)
             .toList();
-    CompletableFuture<Loop.End> end =
-        run(loop(new NamedMistake(program), Optional.empty(), new Ladder(Challenge.CRASH, steps)));
+    run(loop(new NamedMistake(program), Optional.empty(), new Ladder(Challenge.CRASH, steps)));
     assertThat(screen.until(KEYS))
         .containsSubsequence(
             "All steps pass.", "If your program writes its own files, these steps can't");
-    keys.add('q');
-    end.get(1, TimeUnit.MINUTES);
+    quit();
   }
 
   @Tag("slow")
   @Test
   void a_save_that_is_not_built_is_not_ignored() throws Exception {
     Path code = Files.writeString(directory.resolve("main.go"), "package main\n");
-    CompletableFuture<Loop.End> end =
-        run(loop(new NamedMistake(program, List.of(code), List.of(program)), Optional.empty()));
+    run(loop(new NamedMistake(program, List.of(code), List.of(program)), Optional.empty()));
     assertThat(screen.until(KEYS)).contains("Edit and rebuild your program to run");
     Files.writeString(code, "package main // edited\n");
     assertThat(screen.until("build it again.\n")).startsWith("It is older than main.go: ");
     save("none");
     assertThat(screen.until(KEYS)).contains("All steps pass.");
-    keys.add('q');
-    end.get(1, TimeUnit.MINUTES);
+    quit();
   }
 
   @Test
   void a_save_is_promised_to_run_the_steps_only_once_a_file_is_watched() throws Exception {
     List<Path> watched = new CopyOnWriteArrayList<>();
     save("does not compile");
-    CompletableFuture<Loop.End> end =
-        run(loop(new NamedMistake(program, watched, watched), Optional.empty()));
+    run(loop(new NamedMistake(program, watched, watched), Optional.empty()));
     assertThat(screen.until(KEYS)).contains("watching nothing", "Press r").doesNotContain("save");
     watched.add(program);
     assertThat(screen.until(KEYS))
         .startsWith("watching program in ")
         .contains("Edit and save your program ");
-    keys.add('q');
-    end.get(1, TimeUnit.MINUTES);
+    quit();
   }
 
   @Test
@@ -148,40 +135,36 @@ class LoopTest {
     save("does not compile");
     Loop loop = loop(Optional.empty());
     loop.tell("not copied");
-    CompletableFuture<Loop.End> end = run(loop);
+    run(loop);
     assertThat(screen.until(KEYS)).containsSubsequence("what is this?", "not copied");
     keys.add('r');
     assertThat(screen.until(KEYS)).doesNotContain("not copied");
-    keys.add('q');
-    end.get(1, TimeUnit.MINUTES);
+    quit();
   }
 
   @Test
   void a_failure_without_a_counterexample_has_only_the_page_of_all_attempts() throws Exception {
     save("has no handler for topology");
-    CompletableFuture<Loop.End> end = run(loop(Optional.empty()));
+    run(loop(Optional.empty()));
     screen.until(KEYS);
     keys.addAll(List.of('p', 'h'));
     assertThat(screen.until("hint 1 of "))
         .contains("The result of each attempt is")
         .containsOnlyOnce("file:")
         .doesNotContain("counterexample");
-    keys.add('q');
-    end.get(1, TimeUnit.MINUTES);
+    quit();
   }
 
   @Test
   void hints_come_one_at_a_time_and_are_remembered() throws Exception {
-    CompletableFuture<Loop.End> before = run(loop(Optional.empty()));
+    run(loop(Optional.empty()));
     screen.until(KEYS);
     keys.add('h');
     assertThat(screen.until("\n")).startsWith("hint 1 of 4: ");
     keys.add('r');
     screen.until(KEYS);
-    keys.add('q');
-    before.get(1, TimeUnit.MINUTES);
-    Loop later = loop(Optional.empty());
-    CompletableFuture<Loop.End> end = run(later);
+    quit();
+    run(loop(Optional.empty()));
     screen.until(KEYS);
     keys.add('h');
     assertThat(screen.until("hint 2 of 4: ")).doesNotContain("hint 1 of 4: ");
@@ -191,16 +174,14 @@ class LoopTest {
     assertThat(screen.until("hint 1 of 4: ")).contains("hint 3 of 4: ", "hint 4 of 4: ");
     keys.add('p');
     assertThat(screen.until("counterexample.html\n")).contains("file:///");
-    keys.add('q');
-    assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.FAILED);
+    assertThat(quit()).isEqualTo(Loop.End.FAILED);
   }
 
   @Tag("slow")
   @Test
   void the_solution_is_shown_only_after_a_question() throws Exception {
     Path solution = Files.writeString(directory.resolve("solution"), "implements NodeProgram 3a\n");
-    Loop loop = loop(Optional.of(new Solution(solution)));
-    CompletableFuture<Loop.End> end = run(loop);
+    run(loop(Optional.of(new Solution(solution))));
     screen.until(KEYS);
     keys.add('d');
     keys.add('n');
@@ -210,16 +191,14 @@ class LoopTest {
     keys.add('d');
     keys.add('y');
     assertThat(screen.until("+implements NodeProgram 3a\n")).contains("-implements NodeProgram\n");
-    keys.add('q');
-    end.get(1, TimeUnit.MINUTES);
+    quit();
   }
 
   @Tag("slow")
   @Test
   void a_save_or_another_key_answers_the_question_too() throws Exception {
     Path solution = Files.writeString(directory.resolve("solution"), "implements NodeProgram 3a\n");
-    Loop loop = loop(Optional.of(new Solution(solution)));
-    CompletableFuture<Loop.End> end = run(loop);
+    run(loop(Optional.of(new Solution(solution))));
     screen.until(KEYS);
     keys.add('d');
     screen.until("Show it? y/n");
@@ -235,15 +214,13 @@ class LoopTest {
     assertThat(screen.until("Show it? y/n"))
         .as("nothing failed")
         .doesNotContain("counterexample", "The failing run is shown");
-    keys.add('q');
-    assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.PASSED);
+    assertThat(quit()).isEqualTo(Loop.End.PASSED);
   }
 
   @Tag("slow")
   @Test
   void a_key_goes_on_when_all_steps_pass() throws Exception {
-    Loop loop = loop(Optional.empty());
-    CompletableFuture<Loop.End> end = run(loop);
+    run(loop(Optional.empty()));
     assertThat(screen.until(KEYS)).doesNotContain("next: 3b");
     keys.add('n');
     screen.until(KEYS); // it only says which keys there are
@@ -251,7 +228,7 @@ class LoopTest {
     assertThat(screen.until(KEYS)).contains(", n next: 3b, ");
     keys.add('n');
     keys.add('h');
-    assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.NEXT);
+    assertThat(awaitEnd()).isEqualTo(Loop.End.NEXT);
     assertThat(keys).as("the next loop's").containsExactly('h');
   }
 
@@ -261,7 +238,7 @@ class LoopTest {
     save("answers a client only once for each value");
     Ladder ladder = Ladder.to(Challenge.C3B);
     Loop loop = loop(new NamedMistake(program), Optional.empty(), ladder);
-    CompletableFuture<Loop.End> end = run(loop);
+    run(loop);
     assertThat(screen.until(KEYS))
         .contains(
             "fails   shows each value once",
@@ -269,11 +246,9 @@ class LoopTest {
             "to skip this step: press s, or use --skip duplicates\n",
             ", s skip this step, ");
     keys.add('s');
-    assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.SKIP);
+    assertThat(awaitEnd()).isEqualTo(Loop.End.SKIP);
     assertThat(loop.optional()).contains("duplicates");
-    Loop next =
-        loop(new NamedMistake(program), Optional.empty(), ladder.skipping(List.of("duplicates")));
-    CompletableFuture<Loop.End> nextEnd = run(next);
+    run(loop(new NamedMistake(program), Optional.empty(), ladder.skipping(List.of("duplicates"))));
     assertThat(screen.until(KEYS))
         .contains(
             "skips   shows each value once\n",
@@ -282,51 +257,36 @@ class LoopTest {
         .doesNotContain("s skip this step");
     save("never stores");
     assertThat(screen.until(KEYS)).contains("An earlier attempt passed 8 steps.");
-    keys.add('q');
-    nextEnd.get(1, TimeUnit.MINUTES);
+    quit();
   }
 
   @Tag("slow")
   @Test
   void q_interrupts_the_runs_beyond_the_challenge_and_the_verdict_stands() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
-    Subject passing = Subjects.simulated("mine", () -> new MistakenNode("none"));
+    Subject passing = Subjects.mistaken("none");
     Subject waiting =
-        new Subject() {
-          @Override
-          public SystemUnderTest program() {
-            return passing.program();
-          }
-
-          @Override
-          public EventLoop loop() {
-            return passing.loop();
-          }
-
-          @Override
-          public Outcome run(Scenario scenario, Journal journal, EventLoop loop)
-              throws InterruptedException {
-            if (scenario.schedule().invocations().size() > 1000) {
-              new PrintStream(screen, true, StandardCharsets.UTF_8).println("far beyond");
-              never.await();
-            }
-            return passing.run(scenario, journal, loop);
-          }
-        };
-    CompletableFuture<Loop.End> end = run(loop(new FixedSource(waiting), Optional.empty()));
+        new Subjects.Fake(
+            passing.program(),
+            (scenario, journal, loop) -> {
+              if (scenario.schedule().invocations().size() > 1000) {
+                new PrintStream(screen, true, StandardCharsets.UTF_8).println("far beyond");
+                never.await();
+              }
+              return passing.run(scenario, journal, loop);
+            });
+    run(loop(new FixedSource(waiting), Optional.empty()));
     assertThat(screen.until("far beyond")).contains("All steps pass.");
-    keys.add('q');
-    assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.PASSED);
+    assertThat(quit()).isEqualTo(Loop.End.PASSED);
   }
 
   @Test
   void no_key_skips_what_the_challenge_asks_for() throws Exception {
-    CompletableFuture<Loop.End> end = run(loop(Optional.empty()));
+    run(loop(Optional.empty()));
     assertThat(screen.until(KEYS)).contains("fails   stores").doesNotContain("skip");
     keys.add('s');
     screen.until(KEYS); // it only says which keys there are
-    keys.add('q');
-    assertThat(end.get(1, TimeUnit.MINUTES)).isEqualTo(Loop.End.FAILED);
+    assertThat(quit()).isEqualTo(Loop.End.FAILED);
   }
 
   @Test
@@ -348,7 +308,8 @@ class LoopTest {
             return List.of();
           }
         };
-    assertThat(run(loop(broken, Optional.empty())))
+    run(loop(broken, Optional.empty()));
+    assertThat(end)
         .failsWithin(1, TimeUnit.MINUTES)
         .withThrowableThat()
         .withStackTraceContaining("org/w3c/dom/Node");
@@ -358,10 +319,9 @@ class LoopTest {
   void a_key_that_is_pressed_during_a_climb_counts_after_it() throws Exception {
     Loop loop = loop(Optional.empty());
     keys.add('h');
-    CompletableFuture<Loop.End> end = run(loop);
+    run(loop);
     assertThat(screen.until("hint 1 of 4: ")).contains(KEYS);
-    keys.add('q');
-    end.get(1, TimeUnit.MINUTES); // until then, it writes to the directory
+    quit();
   }
 
   private Loop loop(Optional<Solution> solution) {
@@ -385,14 +345,25 @@ class LoopTest {
     return new Loop(climb, keys);
   }
 
-  private static CompletableFuture<Loop.End> run(Loop loop) {
-    return CompletableFuture.supplyAsync(() -> {
-      try {
-        return loop.run(false);
-      } catch (IOException | InterruptedException e) {
-        throw new IllegalStateException(e);
-      }
-    });
+  /** Ends the loop, which writes to the directory until then. */
+  private Loop.End quit() throws Exception {
+    keys.add('q');
+    return awaitEnd();
+  }
+
+  private Loop.End awaitEnd() throws Exception {
+    return end.get(1, TimeUnit.MINUTES);
+  }
+
+  private void run(Loop loop) {
+    end =
+        CompletableFuture.supplyAsync(() -> {
+          try {
+            return loop.run(false);
+          } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+          }
+        });
   }
 
   /** Saves a program, later than the one before, even if the clock of the file system is coarse. */
@@ -436,7 +407,7 @@ class LoopTest {
       String mistake = Files.readString(path);
       return mistake.equals("does not compile")
           ? new Attempt.Broken(Status.DOES_NOT_COMPILE, List.of("line 1: what is this?"))
-          : new Attempt.Ready(Subjects.simulated("mine", () -> new MistakenNode(mistake)));
+          : new Attempt.Ready(Subjects.mistaken(mistake));
     }
 
     @Override

@@ -3,11 +3,9 @@ package glomers.workbench.learn.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.learn.FixedSource;
-import glomers.workbench.learn.ProgramSubject;
 import glomers.workbench.learn.Source;
-import glomers.workbench.program.SystemUnderTest;
+import glomers.workbench.learn.Subjects;
 import glomers.workbench.program.executable.BuildCommand;
-import glomers.workbench.run.Timeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -103,9 +101,7 @@ class SaveWatchTest {
   }
 
   private Source source(Path program, Optional<BuildCommand> build) {
-    SystemUnderTest system = SystemUnderTest.executable("node", program, List.of());
-    return new FixedSource(
-        new ProgramSubject(system, directory, Timeouts.MAELSTROM, List.of()), build);
+    return new FixedSource(Subjects.executable(program, directory), build);
   }
 
   private static SaveWatch watch(Source source) throws Exception {

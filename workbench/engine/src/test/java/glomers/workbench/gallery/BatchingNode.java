@@ -1,72 +1,58 @@
-package glomers.workbench.learn;
+package glomers.workbench.gallery;
 
 import glomers.common.node.Environment.Timer;
 import glomers.common.node.Node;
 import glomers.common.node.Request;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
-import glomers.common.protocol.Body.Read;
-import glomers.common.protocol.Body.ReadOk;
 import glomers.common.protocol.Body.Topology;
-import glomers.common.protocol.Body.TopologyOk;
-import glomers.workbench.run.SampleProgram;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A solution of the challenge {@code crash} that syncs many values at once. */
-final class BatchingNode implements SampleProgram {
+/**
+ * A solution of the challenge {@code crash} that syncs many values at once. The number in the name
+ * of its mistake is the time from the first value of a batch to its sync, in milliseconds.
+ */
+public final class BatchingNode extends SendsOnce {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
-  /** What it does with a value that waits for the sync. */
-  enum Mistake {
-    NONE,
-    SHOWS_IT,
-    PASSES_IT_ON,
-    ACKNOWLEDGES_A_REPEAT
-  }
-
-  private final Mistake mistake;
+  private final String mistake;
   private final Duration delay;
   private final Set<Long> appended = new LinkedHashSet<>();
   private final Set<Long> safe = new LinkedHashSet<>();
   private final List<Request<Broadcast>> batch = new ArrayList<>();
-  private Node node;
 
-  /**
-   * @param delay from the first value of a batch to its sync
-   */
-  BatchingNode(Mistake mistake, Duration delay) {
+  public BatchingNode(String mistake) {
     this.mistake = mistake;
-    this.delay = delay;
+    delay = Duration.ofMillis(Long.parseLong(mistake.replaceAll("\\D", "")));
   }
 
   @Override
   public void start(Node started, List<String> args) {
-    node = started;
+    super.start(started, args);
     node.disk().records().forEach(record -> safe.add(Long.valueOf(record)));
     appended.addAll(safe);
-    Set<Long> shown = mistake == Mistake.SHOWS_IT ? appended : safe;
-    node.on(Read.class, request -> node.reply(request, new ReadOk(List.copyOf(shown))));
-    node.on(Topology.class, this::topology);
-    node.on(Broadcast.class, this::broadcast);
+    values = mistake.startsWith("shows a value") ? appended : safe;
   }
 
-  private void topology(Request<Topology> request) {
-    node.reply(request, new TopologyOk());
+  @Override
+  protected void topology(Request<Topology> request) {
+    super.topology(request);
     safe.forEach(value -> node.peers().forEach(peer -> sendUntilAcked(peer, value)));
   }
 
-  private void broadcast(Request<Broadcast> request) {
+  @Override
+  protected void broadcast(Request<Broadcast> request) {
     long value = request.body().message();
     if (appended.add(value)) {
       node.disk().append(Long.toString(value));
-      if (mistake == Mistake.PASSES_IT_ON) {
+      if (mistake.startsWith("passes a value on")) {
         passOn(request);
       }
-    } else if (mistake == Mistake.ACKNOWLEDGES_A_REPEAT) {
+    } else if (mistake.startsWith("acknowledges a repeat")) {
       node.reply(request, new BroadcastOk());
       return;
     }
@@ -79,7 +65,7 @@ final class BatchingNode implements SampleProgram {
   private void sync() {
     node.disk().sync();
     for (Request<Broadcast> request : batch) {
-      if (safe.add(request.body().message()) && mistake != Mistake.PASSES_IT_ON) {
+      if (safe.add(request.body().message()) && !mistake.startsWith("passes a value on")) {
         passOn(request);
       }
       node.reply(request, new BroadcastOk());

@@ -1,4 +1,4 @@
-package glomers.workbench.learn;
+package glomers.workbench.gallery;
 
 import glomers.common.node.Node;
 import glomers.common.node.Request;

@@ -1,8 +1,8 @@
-package glomers.workbench.learn;
+package glomers.workbench.gallery;
 
 import glomers.common.node.Node;
+import glomers.common.node.Request;
 import glomers.common.protocol.Body;
-import glomers.workbench.run.SampleProgram;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,16 +14,7 @@ import java.util.Map;
  * Keeps its values in a log, and sends each peer the part that the peer has not acknowledged. Its
  * mistake loses a value, which a later value would repair.
  */
-final class CursorNode implements SampleProgram {
-  enum Mistake {
-    NONE,
-    /** Stops at the first peer that lacks nothing. */
-    RETURNS_IN_THE_LOOP,
-    /** Sends its whole log, but takes one peer's reply for that of all peers. */
-    HAS_ONE_CURSOR,
-    /** Lets its peers pull from a position, but sorts its log at a restart. */
-    REORDERS_AT_A_RESTART
-  }
+public final class CursorNode extends SendsOnce {
 
   record Append(List<Long> values) implements Body {}
 
@@ -35,32 +26,26 @@ final class CursorNode implements SampleProgram {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private final Mistake mistake;
+  private final String mistake;
   private final List<Long> log = new ArrayList<>();
   private final Map<String, Integer> cursors = new HashMap<>();
-  private Node node;
 
-  CursorNode(Mistake mistake) {
+  public CursorNode(String mistake) {
     this.mistake = mistake;
   }
 
   @Override
   public void start(Node started, List<String> args) {
-    node = started;
+    super.start(started, args);
+    values = log;
     node.disk().records().forEach(record -> log.add(Long.valueOf(record)));
-    boolean pulls = mistake == Mistake.REORDERS_AT_A_RESTART;
+    boolean pulls = mistake.equals("sorts its log at a restart"); // peers pull from a position
     if (pulls) {
       Collections.sort(log);
     }
-    node.on(Body.Topology.class, request -> node.reply(request, new Body.TopologyOk()));
-    node.on(Body.Read.class, request -> node.reply(request, new Body.ReadOk(from(0))));
+
     node.on(Pull.class, request -> node.reply(request, new PullOk(from(request.body().from()))));
-    node.on(
-        Body.Broadcast.class,
-        request -> {
-          store(List.of(request.body().message()));
-          node.reply(request, new Body.BroadcastOk());
-        });
+
     node.on(
         Append.class,
         request -> {
@@ -70,12 +55,18 @@ final class CursorNode implements SampleProgram {
     node.every(Duration.ofMillis(300), pulls ? this::pull : this::push);
   }
 
+  @Override
+  protected void broadcast(Request<Body.Broadcast> request) {
+    store(List.of(request.body().message()));
+    reply(request, new Body.BroadcastOk());
+  }
+
   private List<Long> from(int position) {
     return log.stream().skip(position).toList();
   }
 
-  private void store(List<Long> values) {
-    for (long value : values) {
+  private void store(List<Long> batch) {
+    for (long value : batch) {
       if (!log.contains(value)) {
         log.add(value);
         node.disk().append(Long.toString(value));
@@ -87,12 +78,12 @@ final class CursorNode implements SampleProgram {
   private void push() {
     int end = log.size();
     for (String peer : node.peers()) {
-      String key = mistake == Mistake.HAS_ONE_CURSOR ? "all" : peer;
+      String key = mistake.equals("has one cursor for all peers") ? "all" : peer;
       int cursor = cursors.getOrDefault(key, 0);
       if (cursor < end) {
         node.rpc(peer, new Append(from(key.equals(peer) ? cursor : 0)), AppendOk.class, TIMEOUT)
             .thenRun(() -> cursors.merge(key, end, Math::max));
-      } else if (mistake == Mistake.RETURNS_IN_THE_LOOP) {
+      } else if (mistake.equals("stops at the first peer that lacks nothing")) {
         return;
       }
     }

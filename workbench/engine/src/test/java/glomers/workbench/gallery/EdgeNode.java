@@ -1,9 +1,9 @@
-package glomers.workbench.learn;
+package glomers.workbench.gallery;
 
 import glomers.common.node.Node;
-import glomers.common.node.NodeProgram;
 import glomers.common.node.Request;
 import glomers.common.protocol.Body;
+import glomers.workbench.run.SampleProgram;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -14,7 +14,7 @@ import java.util.Set;
  * Sends each value from a client to each peer until the peer acknowledges it, and keeps all values
  * on its disk. It has one mistake, which seeds rarely or never show.
  */
-final class EdgeNode implements NodeProgram {
+public final class EdgeNode implements SampleProgram {
   record Gossip(long value) implements Body {}
 
   record GossipOk() implements Body {}
@@ -32,13 +32,8 @@ final class EdgeNode implements NodeProgram {
   private Node node;
   private long last = -1; // from a peer
 
-  EdgeNode(String mistake) {
+  public EdgeNode(String mistake) {
     this.mistake = mistake;
-  }
-
-  @Override
-  public String name() {
-    return "edge";
   }
 
   @Override
