@@ -58,4 +58,13 @@ public interface Environment {
   interface Timer {
     void cancel();
   }
+
+  /** The task that fails an RPC if no reply has arrived. It is set before the request is sent. */
+  interface Timeout extends Runnable {
+    /** The request's destination. */
+    String dest();
+
+    /** The request's {@code msg_id}. */
+    long msgId();
+  }
 }

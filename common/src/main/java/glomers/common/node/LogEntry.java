@@ -1,13 +1,24 @@
 package glomers.common.node;
 
+import glomers.common.protocol.Body;
+import glomers.common.protocol.MessageCodec;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An entry in a node's log that the workbench can parse. Not for use by programs. Immutable. */
-public sealed interface LogEntry {
+/**
+ * An entry in a node's log that the workbench understands. An entry of level {@code debug} is
+ * passed to {@link Environment#debug} as it is. Not for use by programs. Immutable.
+ */
+public sealed interface LogEntry extends Supplier<String> {
   /** Returns the first line of this entry, as written to the log. */
   String text();
+
+  @Override
+  default String get() {
+    return text();
+  }
 
   /** Reports that a handler threw an exception. The stack trace follows in the log. */
   record HandlerFailed(String body, String src) implements LogEntry {
@@ -54,9 +65,6 @@ public sealed interface LogEntry {
 
   /** Reports that an RPC timed out without a reply. */
   record Expired(long request, String dest, long millis) implements LogEntry {
-    private static final Pattern LINE =
-        Pattern.compile("request (\\d{1,18}) has expired: no reply from (\\S+) in (\\d{1,18}) ms");
-
     @Override
     public String text() {
       return "request " + request + " has expired: no reply from " + dest + " in " + millis + " ms";
@@ -64,22 +72,15 @@ public sealed interface LogEntry {
   }
 
   /** Reports that a reply was ignored because no RPC was waiting for it. */
-  record Ignored(String src, long request, String body) implements LogEntry {
-    private static final Pattern LINE =
-        Pattern.compile("(?s)ignored a reply from (\\S+) to request (\\d{1,18}), [^:]*: (.*)");
-
+  record Ignored(String src, long request, Body body) implements LogEntry {
     @Override
     public String text() {
-      return "ignored a reply from "
-          + src
-          + " to request "
-          + request
-          + ", since no such reply was expected: "
-          + body;
+      return "ignored a reply from %s to request %s, since no such reply was expected: %s"
+          .formatted(src, request, MessageCodec.text(body));
     }
   }
 
-  /** Parses the first line of an entry. Returns empty if the line is not in a known format. */
+  /** Parses the first line of an entry about an exception. Returns empty for any other line. */
   static Optional<LogEntry> parse(String line) {
     for (LogEntry entry :
         new LogEntry[] {new TimerFailed(true), new TimerFailed(false), new CallbackFailed()}) {
@@ -91,15 +92,8 @@ public sealed interface LogEntry {
     if (match.matches()) {
       return Optional.of(new HandlerFailed(match.group(1), match.group(2)));
     }
-    if (match.usePattern(ReplyUnreadable.LINE).matches()) {
-      return Optional.of(new ReplyUnreadable(match.group(1)));
-    }
-    if (match.usePattern(Expired.LINE).matches()) {
-      long request = Long.parseLong(match.group(1));
-      return Optional.of(new Expired(request, match.group(2), Long.parseLong(match.group(3))));
-    }
-    return match.usePattern(Ignored.LINE).matches()
-        ? Optional.of(new Ignored(match.group(1), Long.parseLong(match.group(2)), match.group(3)))
+    return match.usePattern(ReplyUnreadable.LINE).matches()
+        ? Optional.of(new ReplyUnreadable(match.group(1)))
         : Optional.empty();
   }
 }

@@ -68,7 +68,7 @@ final class PendingRpcs {
       rpc.timer.cancel();
       rpc.complete(body);
     } else {
-      environment.debug(() -> new LogEntry.Ignored(src, id, MessageCodec.text(body)).text());
+      environment.debug(new LogEntry.Ignored(src, id, body));
     }
   }
 
@@ -77,7 +77,7 @@ final class PendingRpcs {
   }
 
   /** An RPC, and the task of its timer. */
-  private final class Rpc<R extends Body> implements Runnable {
+  private final class Rpc<R extends Body> implements Environment.Timeout {
     private final Long id; // a key of the map, made once
     private final String dest;
     private final Class<R> replyType;
@@ -93,12 +93,22 @@ final class PendingRpcs {
       this.stage = stage;
     }
 
+    @Override
+    public String dest() {
+      return dest;
+    }
+
+    @Override
+    public long msgId() {
+      return id;
+    }
+
     /** Expires. */
     @Override
     public void run() {
       if (pending.remove(id, this)) {
         Supplier<String> text = () -> "no reply from " + dest + " in " + timeout.toMillis() + " ms";
-        environment.debug(() -> new LogEntry.Expired(id, dest, timeout.toMillis()).text());
+        environment.debug(new LogEntry.Expired(id, dest, timeout.toMillis()));
         fail(ErrorCode.TIMEOUT.code(), text);
         failures.look();
       }

@@ -13,8 +13,7 @@ class LogEntryTest {
         new LogEntry.TimerFailed(true),
         new LogEntry.TimerFailed(false),
         new LogEntry.CallbackFailed(),
-        new LogEntry.Expired(2, "n1", 100),
-        new LogEntry.Ignored("n1", 2, "{\"type\":\"broadcast_ok\"}"));
+        new LogEntry.ReplyUnreadable("n1"));
   }
 
   @ParameterizedTest

@@ -132,6 +132,11 @@ public record LoggedException(
     return Pattern.compile("(?<![\\w.])" + value + "(?![\\w.])").matcher(message).find();
   }
 
+  /** Returns what follows the exception's class in the second line of its log entry. */
+  static String reasonIn(String entry) {
+    return entry.lines().toList().get(1).replaceFirst("^[^:]*:?\\s*", "");
+  }
+
   /** The exceptions in the lines of a node's log. */
   public static List<LoggedException> in(List<String> log, String node, OptionalLong time) {
     List<LoggedException> exceptions = new ArrayList<>();

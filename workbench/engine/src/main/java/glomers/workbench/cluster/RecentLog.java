@@ -22,7 +22,7 @@ final class RecentLog {
   private final Deque<String> last = new ArrayDeque<>();
   private final List<LoggedException> exceptions = new ArrayList<>();
   private String parsedText = "";
-  private List<LoggedException> parsed = List.of(); // its exceptions, with the time 0
+  private List<LoggedException> parsed = List.of(); // its exceptions
 
   RecentLog(String node) {
     this.node = node;
@@ -35,16 +35,21 @@ final class RecentLog {
    */
   void add(String text, long now) {
     if (exceptions.size() < MAX_EXCEPTIONS) {
-      if (!text.equals(parsedText)) { // parsing is slow, and a timer may throw at each tick
-        parsed = LoggedException.in(text.lines().toList(), node, OptionalLong.of(0));
-        parsedText = text;
-      }
-      parsed.forEach(thrown -> exceptions.add(thrown.since(-now)));
+      exceptionsIn(text).forEach(thrown -> exceptions.add(thrown.since(-now)));
     }
     last.add(text);
     if (last.size() > MAX_ENTRIES) {
       last.remove();
     }
+  }
+
+  /** Returns the exceptions that an entry reports, with the time 0. */
+  List<LoggedException> exceptionsIn(String text) {
+    if (!text.equals(parsedText)) { // parsing is slow, and a timer may throw at each tick
+      parsed = LoggedException.in(text.lines().toList(), node, OptionalLong.of(0));
+      parsedText = text;
+    }
+    return parsed;
   }
 
   List<LoggedException> exceptions() {

@@ -24,6 +24,7 @@ public final class SimulatedCluster implements Cluster {
   private final List<String> args;
   private final Scenario scenario;
   private final NodeLog log;
+  private final NodeObserver observer;
   private final ProgramGuard guard;
   private final Map<String, SimulatedNode> nodes = new LinkedHashMap<>();
   private int restarts;
@@ -40,12 +41,14 @@ public final class SimulatedCluster implements Cluster {
       List<String> args,
       Scenario scenario,
       NodeLog log,
+      NodeObserver observer,
       ProgramGuard guard) {
     this.loop = loop;
     this.program = program;
     this.args = List.copyOf(args);
     this.scenario = scenario;
     this.log = log;
+    this.observer = observer;
     this.guard = guard;
   }
 
@@ -54,7 +57,17 @@ public final class SimulatedCluster implements Cluster {
     Map<String, Network.Endpoint> endpoints = new LinkedHashMap<>();
     for (String id : scenario.nodeIds()) {
       RandomGenerator random = RandomStreams.stream(scenario.seed(), "node " + id);
-      SimulatedNode node = new SimulatedNode(id, loop, listener, random, log, guard);
+      SimulatedNode node =
+          new SimulatedNode(
+              id,
+              loop,
+              listener,
+              random,
+              log,
+              observer,
+              guard,
+              new RecentLog(id),
+              NodeOutputs.ofFirstLife());
       // Real nodes never tick in lockstep, and that changes the delays that targets judge.
       if (scenario.targets().isPresent()) {
         node.setTimerPhase(RandomStreams.stream(scenario.seed(), "timer phase " + id).nextDouble());
@@ -89,13 +102,14 @@ public final class SimulatedCluster implements Cluster {
   @Override
   public List<String> crash(String node) {
     nodes.get(node).stop();
-    log.crashed(node, loop.now());
+    log.add(node, loop.now(), "(crashed)");
+    observer.crashed(node);
     return List.copyOf(nodes.get(node).outputs().unsynced());
   }
 
   @Override
   public void restart(String node, Consumer<Network.Endpoint> whenStarted) {
-    log.restarted(node, loop.now());
+    log.add(node, loop.now(), "(started again)");
     restarts++;
     SimulatedNode next =
         nodes

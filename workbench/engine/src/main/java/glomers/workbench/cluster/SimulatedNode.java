@@ -56,6 +56,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
   private final ProgramGuard guard;
   private final Deque<Runnable> waiting = new ArrayDeque<>(); // calls of the program's code
   private final NodeLog logFile;
+  private final NodeObserver observer;
   private final RecentLog recentLog;
   private int waitingMessages;
   private long timerWindow;
@@ -73,38 +74,31 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
       Cluster.Listener listener,
       RandomGenerator random,
       NodeLog logFile,
-      ProgramGuard guard) {
-    this(id, loop, listener, random, logFile, guard, new RecentLog(id), NodeOutputs.ofFirstLife());
-  }
-
-  private SimulatedNode(
-      String id,
-      EventLoop loop,
-      Cluster.Listener listener,
-      RandomGenerator random,
-      NodeLog logFile,
+      NodeObserver observer,
       ProgramGuard guard,
       RecentLog recentLog,
       NodeOutputs outputs) {
     this.id = id;
     this.guard = guard;
     this.logFile = logFile;
+    this.observer = observer;
     this.recentLog = recentLog;
     this.loop = loop;
     this.listener = listener;
     this.random = random;
     this.outputs = outputs;
-    runtime = new NodeRuntime(new GuardedEnvironment(logFile.starts(id, this), guard));
+    runtime = new NodeRuntime(new GuardedEnvironment(this, guard));
   }
 
   /** This node when it is started again after a crash. */
   SimulatedNode nextLife(RandomGenerator next) {
     return new SimulatedNode(
-        id, loop, listener, next, logFile, guard, recentLog, outputs.ofNextLife());
+        id, loop, listener, next, logFile, observer, guard, recentLog, outputs.ofNextLife());
   }
 
   /** Makes and starts the program. Returns whether it could be started. */
   boolean start(Supplier<NodeProgram> program, List<String> args) {
+    observer.starts(id);
     TrialStart.StartCall start = new TrialStart.StartCall(program, args);
     Optional<String> problem =
         guard
@@ -168,7 +162,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
     boolean names = packet.type().equals("init") || packet.type().equals("topology");
     Message message = names ? packet.decoded() : packet.message();
     runOrQueue(
-        () -> logFile.handles(id, packet, () -> runtime.receive(message)),
+        () -> observer.handles(id, packet, () -> runtime.receive(message)),
         () -> "handling " + packet.text());
     return true;
   }
@@ -180,7 +174,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
 
   @Override
   public void blocked() {
-    logFile.blocked(id);
+    observer.blocked(id);
   }
 
   /** What a program prints is logged. A finding quotes the first line on STDOUT. */
@@ -212,7 +206,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
   public void send(Message message) {
     outputs.sends();
     if (!outputs.isSynced()) {
-      logFile.sendsUnsynced(id, loop.now(), message, outputs.unsynced());
+      observer.sendsUnsynced(id, loop.now(), message, outputs.unsynced());
     }
     listener.sent(id, Packet.of(message), loop.now());
   }
@@ -222,7 +216,11 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
     if (outputs.isOver()) { // a finally block runs after the crash, but must have no effect
       throw ProgramGuard.crashed();
     }
-    return new NodeTimer(delay, task);
+    long nanos = delay.toNanos();
+    long offset = Math.min((long) (timerPhase * nanos), MAX_OFFSET_NANOS);
+    largestOffset = Math.max(largestOffset, offset);
+    Timer timer = new NodeTimer(Math.min(nanos, Long.MAX_VALUE - offset) + offset, task);
+    return observer.setsTimer(timer, task, nanos, offset);
   }
 
   @Override
@@ -238,22 +236,20 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
   @Override
   public String stored() {
     String text = outputs.stored();
-    if (!text.isEmpty()) {
-      logFile.usesDisk(() -> "reads " + text.lines().toList() + " from its disk");
-    }
+    observer.readsDisk(text.lines().toList());
     return text;
   }
 
   @Override
   public void store(String line) {
     outputs.store(line);
-    logFile.usesDisk(() -> "appends \"" + line + "\" to its disk");
+    observer.appends(line);
   }
 
   @Override
   public void sync() {
     outputs.sync();
-    logFile.usesDisk(() -> "syncs its disk");
+    observer.syncs();
   }
 
   @Override
@@ -268,12 +264,22 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
     }
     logFile.add(id, loop.now(), text);
     recentLog.add(text, loop.now());
+    if (observer != NodeObserver.NONE) { // looking for exceptions is slow
+      List<LoggedException> thrown = recentLog.exceptionsIn(text);
+      thrown.forEach(it -> observer.threw(it, LoggedException.reasonIn(text)));
+      if (thrown.isEmpty()) {
+        observer.logs(id, text);
+      }
+    }
   }
 
-  /** Writes to the log file only, so that findings quote the same entries at every log level. */
+  /** Bypasses the recent log, so that findings quote the same entries at every log level. */
   @Override
   public void debug(Supplier<String> text) {
-    logFile.debug(id, loop.now(), text);
+    observer.debug(id, text);
+    if (logFile.wantsDebug()) {
+      logFile.add(id, loop.now(), text.get());
+    }
   }
 
   private void fire(Runnable task) {
@@ -289,7 +295,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
               + MAX_TIMERS
               + " timer tasks within 1 ms. A timer that reschedules itself needs a delay");
     } else {
-      logFile.fires(id, task);
+      observer.fires(id, task);
     }
   }
 
@@ -325,13 +331,10 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
     private TimerGeneration offspring; // null until its task sets a timer
     private boolean cancelled;
 
-    NodeTimer(Duration delay, Runnable task) {
+    NodeTimer(long nanos, Runnable task) {
       this.task = task;
       generation = firing == null ? null : firing.offspring();
-      long offset = Math.min((long) (timerPhase * delay.toNanos()), MAX_OFFSET_NANOS);
-      largestOffset = Math.max(largestOffset, offset);
-      logFile.setsTimer(task, offset);
-      event = loop.after(Math.min(delay.toNanos(), Long.MAX_VALUE - offset) + offset, this);
+      event = loop.after(nanos, this);
     }
 
     @Override

@@ -2,6 +2,7 @@ package glomers.workbench.run;
 
 import glomers.common.node.NodeProgram;
 import glomers.workbench.cluster.NodeLog;
+import glomers.workbench.cluster.NodeObserver;
 import glomers.workbench.cluster.SimulatedCluster;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.history.Operation;
@@ -78,8 +79,32 @@ public final class Simulation {
       Journal journal,
       NodeLog log,
       EventLoop loop) {
+    return run(scenario, program, args, listener, journal, log, NodeObserver.NONE, loop);
+  }
+
+  /** Runs a program in a given loop, and reports to an observer what its nodes do. */
+  public static Outcome observe(
+      Scenario scenario,
+      Supplier<NodeProgram> program,
+      List<String> args,
+      Journal journal,
+      NodeObserver observer,
+      EventLoop loop) {
+    return run(scenario, program, args, operation -> {}, journal, NodeLog.NONE, observer, loop);
+  }
+
+  private static Outcome run(
+      Scenario scenario,
+      Supplier<NodeProgram> program,
+      List<String> args,
+      Consumer<Operation> listener,
+      Journal journal,
+      NodeLog log,
+      NodeObserver observer,
+      EventLoop loop) {
     ProgramGuard guard = new ProgramGuard(scenario.seed());
-    SimulatedCluster cluster = new SimulatedCluster(loop, program, args, scenario, log, guard);
+    SimulatedCluster cluster =
+        new SimulatedCluster(loop, program, args, scenario, log, observer, guard);
     TestRun test = new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, listener, journal);
     SeedOutOfMemoryError error = new SeedOutOfMemoryError(scenario.seed()); // while there is room
     try {
@@ -105,7 +130,7 @@ public final class Simulation {
     EventLoop loop = EventLoop.virtual();
     ProgramGuard guard = new ProgramGuard(scenario.seed());
     SimulatedCluster cluster =
-        new SimulatedCluster(loop, program, args, scenario, NodeLog.NONE, guard);
+        new SimulatedCluster(loop, program, args, scenario, NodeLog.NONE, NodeObserver.NONE, guard);
     TestRun test = new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, call -> {}, journal);
     test.allowOvertime(overtime);
     return guard.run(test::run, overrun -> test.endEarly(overrun.node(), overrun.text()));

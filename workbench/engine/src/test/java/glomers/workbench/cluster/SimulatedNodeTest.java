@@ -55,7 +55,10 @@ class SimulatedNodeTest {
               return debug;
             }
           },
-          new ProgramGuard());
+          NodeObserver.NONE,
+          new ProgramGuard(),
+          new RecentLog("n0"),
+          NodeOutputs.ofFirstLife());
 
   @Test
   void a_paused_node_queues_messages_up_to_a_maximum_and_then_refuses_them() {

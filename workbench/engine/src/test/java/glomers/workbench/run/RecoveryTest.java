@@ -10,6 +10,7 @@ import glomers.common.protocol.Body.Read;
 import glomers.common.protocol.Body.ReadOk;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.NodeLog;
+import glomers.workbench.cluster.NodeObserver;
 import glomers.workbench.cluster.SimulatedCluster;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.gallery.SendsOnce;
@@ -124,7 +125,13 @@ class RecoveryTest {
     EventLoop loop = EventLoop.virtual();
     SimulatedCluster cluster =
         new SimulatedCluster(
-            loop, () -> new Storing(habit), List.of(), scenario, NodeLog.NONE, new ProgramGuard());
+            loop,
+            () -> new Storing(habit),
+            List.of(),
+            scenario,
+            NodeLog.NONE,
+            NodeObserver.NONE,
+            new ProgramGuard());
     TestRun test = TestRuns.of(scenario, loop, cluster);
     test.shortenRecovery();
     return test.run();

@@ -1,11 +1,12 @@
 package glomers.workbench.game;
 
-import glomers.common.node.Environment;
+import glomers.common.node.Environment.Timer;
 import glomers.common.node.LogEntry;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.NodeLog;
+import glomers.workbench.cluster.NodeObserver;
 import glomers.workbench.cluster.SimulatedCluster;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.game.Position.Detail;
@@ -24,7 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  * The simulated nodes of a game. Reports to the timeline what their code changes, logs and throws.
  * Confined to the simulation's thread.
  */
-final class Nodes implements NodeLog {
+final class Nodes implements NodeObserver {
   private static final int MAX_EXCEPTIONS = 5;
   private static final int MAX_REASON_CHARS = 200;
 
@@ -63,10 +63,8 @@ final class Nodes implements NodeLog {
     this.timeline = timeline;
     pending = new Timers(timeline);
     scenario.nodeIds().forEach(node -> fields.put(node, new NodeFields()));
-    Supplier<NodeProgram> watched = () -> watch(program.get());
-    cluster =
-        new SimulatedCluster(
-            loop, timeline.isExamining() ? watched : program, args, scenario, this, guard);
+    Supplier<NodeProgram> nodes = timeline.isExamining() ? () -> watch(program.get()) : program;
+    cluster = new SimulatedCluster(loop, nodes, args, scenario, NodeLog.NONE, this, guard);
   }
 
   private NodeProgram watch(NodeProgram instance) {
@@ -126,10 +124,9 @@ final class Nodes implements NodeLog {
   }
 
   @Override
-  public Environment starts(String node, Environment environment) {
+  public void starts(String node) {
     starting = node;
     counts.put(node, new LinkedHashMap<>());
-    return environment;
   }
 
   @Override
@@ -151,10 +148,11 @@ final class Nodes implements NodeLog {
   }
 
   @Override
-  public void setsTimer(Runnable task, long offsetNanos) {
+  public Timer setsTimer(Timer timer, Runnable task, long delayNanos, long offsetNanos) {
     if (timeline.isExamining()) {
       pending.set(task);
     }
+    return timer;
   }
 
   /** Takes a message that the running node sends to a peer. */
@@ -214,46 +212,49 @@ final class Nodes implements NodeLog {
   }
 
   @Override
-  public void crashed(String node, long now) {}
-
-  @Override
-  public void restarted(String node, long now) {}
-
-  @Override
-  public void add(String node, long now, String text) {
-    List<String> lines = text.lines().toList();
-    List<LoggedException> all = LoggedException.in(lines, node, OptionalLong.empty());
-    for (LoggedException thrown : all) {
-      // The entry's second line has the exception's class, and its text after a colon.
-      String reason = lines.get(1).replaceFirst("^[^:]*:?\\s*", "");
-      String name = thrown.exception();
-      hasError |= name.endsWith("Error");
-      String quoted =
-          name.contains(reason)
-              ? name
-              : name + " (" + Printable.text(reason, MAX_REASON_CHARS) + ")";
-      timeline.add(
-          Detail.Kind.EXCEPTION, "throws " + quoted, thrown.place().orElse(SourceLocation.NONE));
-      if (exceptions.size() < MAX_EXCEPTIONS) {
-        exceptions.add(thrown.words().replace("threw " + name, "threw " + quoted) + ".");
-      }
-    }
-    if (all.isEmpty()) {
-      timeline.add(Detail.Kind.LOG, "logs \"" + text.replaceFirst("(?s)\\R.*", " …") + "\"");
+  public void threw(LoggedException thrown, String reason) {
+    String name = thrown.exception();
+    hasError |= name.endsWith("Error");
+    String quoted =
+        name.contains(reason) ? name : name + " (" + Printable.text(reason, MAX_REASON_CHARS) + ")";
+    timeline.add(
+        Detail.Kind.EXCEPTION, "throws " + quoted, thrown.place().orElse(SourceLocation.NONE));
+    if (exceptions.size() < MAX_EXCEPTIONS) {
+      exceptions.add(thrown.words().replace("threw " + name, "threw " + quoted) + ".");
     }
   }
 
   @Override
-  public void usesDisk(Supplier<String> words) {
+  public void logs(String node, String text) {
+    timeline.add(Detail.Kind.LOG, "logs \"" + text.replaceFirst("(?s)\\R.*", " …") + "\"");
+  }
+
+  @Override
+  public void readsDisk(List<String> records) {
+    if (!records.isEmpty()) {
+      usesDisk("reads " + records + " from its disk");
+    }
+  }
+
+  @Override
+  public void appends(String record) {
+    usesDisk("appends \"" + record + "\" to its disk");
+  }
+
+  @Override
+  public void syncs() {
+    usesDisk("syncs its disk");
+  }
+
+  private void usesDisk(String words) {
     if (timeline.isExamining()) {
-      timeline.add(Detail.Kind.DISK, words.get(), timeline.caller());
+      timeline.add(Detail.Kind.DISK, words, timeline.caller());
     }
   }
 
   @Override
-  public void debug(String node, long now, Supplier<String> text) {
-    if (timeline.isExamining()
-        && LogEntry.parse(text.get()).orElse(null) instanceof LogEntry.Ignored) {
+  public void debug(String node, Supplier<String> entry) {
+    if (timeline.isExamining() && entry instanceof LogEntry.Ignored) {
       timeline.add(Detail.Kind.LOG, "ignores the reply, because no RPC is waiting for it any more");
     }
   }

@@ -1,6 +1,6 @@
 package glomers.workbench.game;
 
-import glomers.workbench.cluster.NodeLog;
+import glomers.common.node.Environment;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.game.Position.Detail;
@@ -41,7 +41,7 @@ final class Timers {
     Timer timer = timers.computeIfAbsent(task, _ -> new Timer());
     timer.setter = timeline.current();
     timer.line = timeline.caller();
-    timer.isTimeout = NodeLog.isTimeout(task);
+    timer.isTimeout = task instanceof Environment.Timeout;
     timer.continuesChain = firing != null && firing.isTimeout == timer.isTimeout;
     timer.chainSent = timer.continuesChain ? firing.chainSent : timer.chainSent;
     awaitingRequest = timer.isTimeout ? timer : awaitingRequest;
@@ -62,7 +62,7 @@ final class Timers {
   void fire(String node, Runnable task, Runnable code) {
     Timer timer = timers.containsKey(task) ? timers.remove(task) : new Timer();
     String title =
-        NodeLog.isTimeout(task)
+        task instanceof Environment.Timeout
             ? node + " has waited too long for a reply"
             : "A timer fires on " + node;
     Event event = timeline.begin(Row.Kind.TIMER, title, node);

@@ -4,17 +4,17 @@ import glomers.common.node.LogEntry;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Turns the debug lines of one node's runtime into what it decided. Not thread-safe. */
+/** Turns the debug entries of one node's runtime into what it decided. Not thread-safe. */
 public final class LibraryDecisions {
   // The timeouts of the RPCs that have expired, in milliseconds, keyed by request id.
   private final Map<Long, Long> timeouts = new LinkedHashMap<>();
 
   /**
-   * Returns the decision that a line reports; empty for a timeout, which is an event of its own.
+   * Returns the decision that an entry reports; empty for a timeout, which is an event of its own.
    */
-  public Optional<String> read(String line) {
-    LogEntry entry = LogEntry.parse(line).orElse(null);
+  public Optional<String> read(Supplier<String> entry) {
     if (entry instanceof LogEntry.Expired rpc) {
       timeouts.put(rpc.request(), rpc.millis());
       return Optional.empty();
@@ -24,6 +24,6 @@ public final class LibraryDecisions {
           millis == null ? "no RPC is waiting for it" : "its RPC timed out after " + millis + " ms";
       return Optional.of("the reply is ignored because " + reason);
     }
-    return Optional.of(line);
+    return Optional.of(entry.get());
   }
 }

@@ -1,11 +1,11 @@
 package glomers.workbench.trace;
 
-import glomers.common.node.Environment;
+import glomers.common.node.Environment.Timeout;
+import glomers.common.node.Environment.Timer;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
-import glomers.common.protocol.Message;
 import glomers.workbench.cluster.LoggedException;
-import glomers.workbench.cluster.NodeLog;
+import glomers.workbench.cluster.NodeObserver;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.guard.ProgramGuard;
@@ -18,20 +18,20 @@ import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.trace.Event.Kind;
 import glomers.workbench.trace.FlowProbes.ProbePoint;
-import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 
 /**
  * One run of a probed program. Divides the run into events, and notifies an observer of each event
  * and of the program's calls to its environment. Single-use.
  */
-final class Replay implements NodeLog {
+final class Replay implements NodeObserver {
   private static final ThreadLocal<Replay> CURRENT = new ThreadLocal<>();
 
   /** The overhead of one event, measured in probes. It counts towards the work limit. */
@@ -43,11 +43,12 @@ final class Replay implements NodeLog {
   private final EventLoop loop = EventLoop.virtual();
   private final Set<String> started = new LinkedHashSet<>();
   private final Set<String> halted = new LinkedHashSet<>(); // crashed or blocked
+  private final Map<String, LibraryDecisions> decisions = new LinkedHashMap<>(); // by node
+  private final Map<Runnable, Integer> timerNumbers = new WeakHashMap<>(); // by task
   private String startingNode = "";
   private long work;
   private int events;
   private int timers;
-  private long timerOffset; // of the latest timer, in nanoseconds
 
   /**
    * Creates a replay that reports to {@code observer}.
@@ -61,8 +62,7 @@ final class Replay implements NodeLog {
   }
 
   /** The timer handle given to the program. It reports a cancellation to the observer. */
-  record NumberedTimer(int number, Environment.Timer timer, ReplayObserver observer)
-      implements Environment.Timer {
+  record NumberedTimer(int number, Timer timer, ReplayObserver observer) implements Timer {
     @Override
     public void cancel() {
       observer.onCancel(number);
@@ -71,7 +71,7 @@ final class Replay implements NodeLog {
   }
 
   Outcome run(Scenario scenario, Journal journal) {
-    return Simulation.run(scenario, Starter::new, program.args(), call -> {}, journal, this, loop);
+    return Simulation.observe(scenario, Starter::new, program.args(), journal, this, loop);
   }
 
   /** Makes the run end once this many events have been scheduled. */
@@ -107,10 +107,10 @@ final class Replay implements NodeLog {
   }
 
   @Override
-  public Environment starts(String node, Environment environment) {
+  public void starts(String node) {
     startingNode = node;
     halted.remove(node);
-    return new ObservedEnvironment(node, environment);
+    decisions.put(node, new LibraryDecisions());
   }
 
   @Override
@@ -121,12 +121,41 @@ final class Replay implements NodeLog {
   }
 
   @Override
-  public void setsTimer(Runnable task, long offsetNanos) {
-    timerOffset = offsetNanos;
+  public Timer setsTimer(Timer timer, Runnable task, long delayNanos, long offsetNanos) {
+    if (task instanceof Timeout) {
+      return timer;
+    }
+    timerNumbers.put(task, ++timers);
+    observer.onAction(new Action.SetTimer(timers, delayNanos, offsetNanos));
+    return new NumberedTimer(timers, timer, observer);
   }
 
   @Override
-  public void crashed(String node, long now) {
+  public void fires(String node, Runnable task) {
+    runEvent(
+        task instanceof Timeout rpc
+            ? event(node, Kind.TIMEOUT, rpc.dest(), rpc.msgId())
+            : event(node, Kind.TIMER, "", timerNumbers.remove(task)),
+        task);
+  }
+
+  @Override
+  public void readsDisk(List<String> records) {
+    observer.onAction(new Action.ReadDisk(records));
+  }
+
+  @Override
+  public void appends(String record) {
+    observer.onAction(new Action.Append(record));
+  }
+
+  @Override
+  public void syncs() {
+    observer.onAction(new Action.Sync());
+  }
+
+  @Override
+  public void crashed(String node) {
     halted.add(node);
     observer.onEventStart(event(node, Kind.CRASH, "", 0));
   }
@@ -139,20 +168,22 @@ final class Replay implements NodeLog {
   }
 
   @Override
-  public void restarted(String node, long now) {}
+  public void logs(String node, String text) {
+    text.lines().forEach(line -> observer.onAction(new Action.Log(line)));
+  }
 
   @Override
-  public void add(String node, long now, String text) {
-    List<String> lines = text.lines().toList();
-    List<LoggedException> thrown = LoggedException.in(lines, node, OptionalLong.empty());
-    for (LoggedException logged : thrown) {
-      SourceLocation location =
-          logged.place().filter(SourceLocation::isKnown).orElse(SourceLocation.NONE);
-      observer.onAction(new Action.Throw(logged.exception(), location, false));
+  public void debug(String node, Supplier<String> entry) {
+    if (observer.wantsDecisions()) {
+      decisions.get(node).read(entry).map(Action.Decision::new).ifPresent(observer::onAction);
     }
-    if (thrown.isEmpty()) {
-      lines.forEach(line -> observer.onAction(new Action.Log(line)));
-    }
+  }
+
+  @Override
+  public void threw(LoggedException thrown, String reason) {
+    SourceLocation location =
+        thrown.place().filter(SourceLocation::isKnown).orElse(SourceLocation.NONE);
+    observer.onAction(new Action.Throw(thrown.exception(), location, false));
   }
 
   private Event event(String node, Kind kind, String peer, long cause) {
@@ -203,99 +234,6 @@ final class Replay implements NodeLog {
             observer.onProgramCreated(instance);
             instance.start(node, args);
           });
-    }
-  }
-
-  private final class ObservedEnvironment implements Environment {
-    private final String node;
-    private final Environment delegate;
-    private final LibraryDecisions decisions = new LibraryDecisions();
-    // Passes the latest RPC's request to its timeout task. The timeout is scheduled before the
-    // request is sent, so send() fills in this array afterwards.
-    private Message[] lastRequest = {null};
-
-    ObservedEnvironment(String node, Environment delegate) {
-      this.node = node;
-      this.delegate = delegate;
-    }
-
-    @Override
-    public void send(Message message) {
-      if (message.msgId().isPresent()) {
-        lastRequest[0] = lastRequest[0] == null ? message : lastRequest[0];
-      }
-      delegate.send(message);
-    }
-
-    @Override
-    public Timer runLater(Duration delay, Runnable task) {
-      if (NodeLog.isTimeout(task)) {
-        Message[] request = {null};
-        lastRequest = request;
-        return delegate.runLater(delay, () -> runEvent(timeout(request[0]), task));
-      }
-      int timer = ++timers;
-      Runnable fires = () -> runEvent(event(node, Kind.TIMER, "", timer), task);
-      Timer set = delegate.runLater(delay, fires); // throws if the node has crashed
-      observer.onAction(new Action.SetTimer(timer, delay.toNanos(), timerOffset));
-      return new NumberedTimer(timer, set, observer);
-    }
-
-    /**
-     * Creates the event for an RPC that timed out.
-     *
-     * @param request the RPC's request; null if it could not be sent
-     */
-    private Event timeout(Message request) {
-      return request == null
-          ? event(node, Kind.TIMEOUT, "", 0)
-          : event(node, Kind.TIMEOUT, request.dest(), request.msgId().orElseThrow());
-    }
-
-    @Override
-    public String stored() {
-      String stored = delegate.stored();
-      observer.onAction(new Action.ReadDisk(stored.lines().toList()));
-      return stored;
-    }
-
-    @Override
-    public void store(String line) {
-      observer.onAction(new Action.Append(line));
-      delegate.store(line);
-    }
-
-    @Override
-    public void sync() {
-      delegate.sync();
-      observer.onAction(new Action.Sync());
-    }
-
-    @Override
-    public long nanoTime() {
-      return delegate.nanoTime();
-    }
-
-    @Override
-    public RandomGenerator random() {
-      return delegate.random();
-    }
-
-    @Override
-    public long lastRpc() {
-      return delegate.lastRpc();
-    }
-
-    @Override
-    public void log(String text) {
-      delegate.log(text);
-    }
-
-    @Override
-    public void debug(Supplier<String> text) {
-      if (observer.wantsDecisions()) {
-        decisions.read(text.get()).map(Action.Decision::new).ifPresent(observer::onAction);
-      }
     }
   }
 }

@@ -6,6 +6,7 @@ import glomers.common.node.Request;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.NodeLog;
+import glomers.workbench.cluster.NodeObserver;
 import glomers.workbench.cluster.SimulatedCluster;
 import glomers.workbench.correct.Variants;
 import glomers.workbench.gallery.SendsOnce;
@@ -87,6 +88,7 @@ class BusyMachineTest {
             List.of(),
             scenario,
             NodeLog.NONE,
+            NodeObserver.NONE,
             new ProgramGuard());
     TestRun test = TestRuns.of(scenario, loop, cluster);
     test.shortenRecovery();

@@ -98,18 +98,18 @@ final class EndlessValues implements HabitCheck.Detector {
   }
 
   @Override
-  public void debug(String node, long now, Supplier<String> text) {
+  public void debug(String node, Supplier<String> entry) {
     libraries
         .computeIfAbsent(node, any -> new LibraryDecisions())
-        .read(text.get())
+        .read(entry)
         .ifPresent(line -> latestDecision = " The library in " + node + " reports: " + line + ".");
   }
 
   /** The library logs a refusal at the usual level, among the program's own entries. */
   @Override
-  public void add(String node, long now, String text) {
+  public void logs(String node, String text) {
     if (text.startsWith("refused a request from ")) {
-      debug(node, now, () -> text);
+      debug(node, () -> text);
     }
   }
 

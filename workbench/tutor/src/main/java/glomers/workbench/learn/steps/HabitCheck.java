@@ -1,7 +1,7 @@
 package glomers.workbench.learn.steps;
 
 import glomers.common.node.NodeProgram;
-import glomers.workbench.cluster.NodeLog;
+import glomers.workbench.cluster.NodeObserver;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.run.Simulation;
@@ -14,10 +14,8 @@ import java.util.function.Supplier;
  * does not fail the step. Immutable.
  */
 record HabitCheck(RealRun watched) implements Check {
-  /** Detects a wasteful pattern in a run's messages. Only a simulation also gives it the log. */
-  interface Detector extends Journal, NodeLog {
-    @Override
-    default void add(String node, long now, String text) {}
+  /** Detects a wasteful pattern in a run's messages. Only a simulation also shows it the nodes. */
+  interface Detector extends Journal, NodeObserver {
 
     default Optional<Finding> finding() {
       return Optional.empty();
@@ -35,7 +33,7 @@ record HabitCheck(RealRun watched) implements Check {
     Detector detector = watched.detector();
     Supplier<NodeProgram> nodes = subject.inProcess().orElseThrow();
     List<String> args = subject.program().args();
-    Simulation.run(watched.scenario(), nodes, args, call -> {}, detector, detector, subject.loop());
+    Simulation.observe(watched.scenario(), nodes, args, detector, detector, subject.loop());
     return new StepResult.Passed(detector.finding().stream().toList(), Optional.empty());
   }
 }

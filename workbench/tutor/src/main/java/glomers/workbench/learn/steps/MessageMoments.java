@@ -2,7 +2,7 @@ package glomers.workbench.learn.steps;
 
 import glomers.common.protocol.Message;
 import glomers.common.protocol.MessageCodec;
-import glomers.workbench.cluster.NodeLog;
+import glomers.workbench.cluster.NodeObserver;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.message.Packet;
 import glomers.workbench.scenario.NodeNames;
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * Collects the moments of a simulation at which a crash is most likely to do harm: when nodes send
  * something new. Confined to the event-loop thread during the run.
  */
-final class MessageMoments implements Journal, NodeLog {
+final class MessageMoments implements Journal, NodeObserver {
   /** The limit for each list of moments. Later messages are mostly idle gossip. */
   private static final int MAX_MOMENTS = 200;
 
@@ -93,9 +93,6 @@ final class MessageMoments implements Journal, NodeLog {
       }
     }
   }
-
-  @Override
-  public void add(String node, long now, String text) {}
 
   @Override
   public void sendsUnsynced(String node, long now, Message message, List<String> records) {

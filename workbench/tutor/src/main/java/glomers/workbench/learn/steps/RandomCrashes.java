@@ -100,13 +100,12 @@ record RandomCrashes(CrashKind kind, boolean hitsReceiver) implements Check {
     RandomGenerator random = RandomStreams.stream(seed, toString());
     MessageMoments moments = new MessageMoments();
     Outcome observed =
-        Simulation.run(
+        Simulation.observe(
             busy < 0
                 ? SparseRuns.BEFORE_CRASH.draw(random.nextInt(1 << 20))
                 : CrashScenarios.busy(busy),
             subject.inProcess().orElseThrow(),
             subject.program().args(),
-            operation -> {},
             moments,
             moments,
             EventLoop.virtual());

@@ -1,0 +1,65 @@
+package glomers.workbench.cluster;
+
+import glomers.common.node.Environment.Timer;
+import glomers.common.protocol.Message;
+import glomers.workbench.message.Packet;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Follows what simulated nodes do. A method that names no node is about the one whose code is
+ * running. Confined to the event-loop thread.
+ */
+public interface NodeObserver {
+  /** An observer that ignores everything. */
+  NodeObserver NONE = new NodeObserver() {};
+
+  /** A node is about to start, or to start again. */
+  default void starts(String node) {}
+
+  /** Runs the code with which a node handles a message. */
+  default void handles(String node, Packet packet, Runnable code) {
+    code.run();
+  }
+
+  /** Runs the task of a node's timer. */
+  default void fires(String node, Runnable task) {
+    task.run();
+  }
+
+  /**
+   * The node has set a timer. Returns the handle that its code gets.
+   *
+   * @param offsetNanos how much later than its delay the timer will fire
+   */
+  default Timer setsTimer(Timer timer, Runnable task, long delayNanos, long offsetNanos) {
+    return timer;
+  }
+
+  /** A node sends a message while its disk has records that are not synced. */
+  default void sendsUnsynced(String node, long now, Message message, List<String> records) {}
+
+  default void readsDisk(List<String> records) {}
+
+  default void appends(String record) {}
+
+  default void syncs() {}
+
+  /** A node logs an entry of one or more lines that reports no exception. */
+  default void logs(String node, String text) {}
+
+  /** The library in a node has an entry of level {@code debug}. */
+  default void debug(String node, Supplier<String> entry) {}
+
+  /**
+   * The library has caught an exception that the program threw.
+   *
+   * @param reason the first line of the exception's message
+   */
+  default void threw(LoggedException thrown, String reason) {}
+
+  /** Reports a node's blocking call, while that call is still on the stack. */
+  default void blocked(String node) {}
+
+  default void crashed(String node) {}
+}
