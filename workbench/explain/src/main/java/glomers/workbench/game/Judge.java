@@ -9,10 +9,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Decides from the final reads whether the player has won, and says why.
@@ -52,21 +52,30 @@ record Judge(
 
   /** Whether something is missing, and more time could mend all that is wrong. */
   boolean mayBeLate() {
-    return isAnythingMissing() && duplicates().isEmpty() && invented().isEmpty();
+    return !broken().isEmpty() && broken().stream().noneMatch(Breach::isRepeated);
   }
 
-  private boolean isAnythingMissing() {
-    return !unanswered.isEmpty() || !missing(Outlook.UNKNOWN).isEmpty();
-  }
-
-  /** Returns the breaches that count for the goal. A game that was won has at least one. */
+  /** Returns the breaches that count for the goal. The player wins if there is one. */
   List<Breach> breaches() {
+    return switch (rules.goal()) {
+      case BROKEN_PROMISE -> broken();
+      case DUPLICATE -> broken().stream().filter(it -> it.isRepeated && isGiven(it.value)).toList();
+      case SURVIVORS_DISAGREE ->
+          crashes.isEmpty() || !silent().isEmpty() ? List.of() : disagreements();
+    };
+  }
+
+  /** Returns each breach of the promise. */
+  private List<Breach> broken() {
     List<Breach> all = new ArrayList<>();
     for (String node : whose(_ -> true)) {
-      Stream.concat(values.stream().map(Value::value), read(node).stream())
-          .distinct()
-          .filter(value -> isBreach(value, node))
-          .forEach(value -> all.add(new Breach(value, node, read(node).contains(value))));
+      for (Value value : values) {
+        int times = Collections.frequency(read(node), value.value());
+        if (times > 1 || (times == 0 && value.isAcknowledged())) {
+          all.add(new Breach(value.value(), node, times > 1));
+        }
+      }
+      invented(node).forEach(value -> all.add(new Breach(value, node, true)));
     }
     unanswered.forEach(it -> all.add(new Breach(it.value(), it.origin(), false)));
     // Repeated and invented values come first. If a limit halted the game, only they have won it.
@@ -74,18 +83,14 @@ record Judge(
     return all;
   }
 
-  private boolean isBreach(String value, String node) {
-    int times = Collections.frequency(read(node), value);
-    Optional<Value> given = values.stream().filter(it -> it.value().equals(value)).findFirst();
-    return switch (rules.goal()) {
-      case BROKEN_PROMISE ->
-          given.map(it -> times > 1 || (times == 0 && it.isAcknowledged())).orElse(true);
-      case DUPLICATE -> times > 1;
-      case SURVIVORS_DISAGREE ->
-          times == 0
-              && survivors().contains(node)
-              && survivors().stream().anyMatch(it -> read(it).contains(value));
-    };
+  /** Returns the values that one surviving node lacks, and another has. */
+  private List<Breach> disagreements() {
+    Set<String> held = new TreeSet<>();
+    survivors().forEach(node -> held.addAll(read(node)));
+    return survivors().stream()
+        .flatMap(node -> held.stream().map(value -> new Breach(value, node, false)))
+        .filter(it -> !read(it.node).contains(it.value))
+        .toList();
   }
 
   /**
@@ -95,6 +100,8 @@ record Judge(
    */
   Verdict decide(Outlook outlook, List<String> rescues) {
     Rules.Goal goal = rules.goal();
+    boolean isBroken = !broken().isEmpty();
+    boolean isWon = !breaches().isEmpty() && (silent().isEmpty() || goal != Rules.Goal.DUPLICATE);
     List<String> sentences = new ArrayList<>(missing(outlook));
     for (Value value : unanswered) {
       sentences.add(
@@ -103,20 +110,10 @@ record Judge(
     }
     sentences.addAll(duplicates());
     sentences.addAll(invented());
-    boolean isBroken = !sentences.isEmpty();
-    List<String> silent =
-        rules.nodeIds().stream().filter(node -> reads.apply(node).isEmpty()).toList();
-    if (!silent.isEmpty()) {
-      sentences.add(names(silent) + " did not answer the final read with a list of values.");
-      boolean isWon = isBroken && goal == Rules.Goal.BROKEN_PROMISE;
+    if (!silent().isEmpty()) {
+      sentences.add(names(silent()) + " did not answer the final read with a list of values.");
       return new Verdict(isWon ? Result.WON : Result.NOT_JUDGED, sentences, caveats(outlook));
     }
-    boolean isWon =
-        switch (goal) {
-          case BROKEN_PROMISE -> isBroken;
-          case DUPLICATE -> !duplicates().isEmpty();
-          case SURVIVORS_DISAGREE -> doSurvivorsDisagree();
-        };
     if (values.isEmpty() && !isBroken) {
       sentences.add("You gave no value, so there was no promise to break.");
     } else if (!isBroken && values.stream().anyMatch(Value::isAcknowledged)) {
@@ -143,12 +140,12 @@ record Judge(
    * repeats or invents a value wins at any time.
    */
   Verdict decideEarly(Verdict halted) {
+    if (breaches().stream().noneMatch(Breach::isRepeated)) {
+      return halted;
+    }
     List<String> sentences = new ArrayList<>(duplicates());
     if (rules.goal() == Rules.Goal.BROKEN_PROMISE) {
       sentences.addAll(invented());
-    }
-    if (sentences.isEmpty() || rules.goal() == Rules.Goal.SURVIVORS_DISAGREE) {
-      return halted;
     }
     sentences.add("The nodes were read early, because the game had reached one of its limits.");
     return new Verdict(Result.WON, sentences, List.of());
@@ -170,7 +167,7 @@ record Judge(
   private List<String> missing(Outlook outlook) {
     List<String> sentences = new ArrayList<>();
     for (Value value : values) {
-      List<String> lacking = whose(read -> !read.contains(value.value()));
+      List<String> lacking = breaching(value, false);
       if (value.isAcknowledged() && !lacking.isEmpty()) {
         sentences.add(
             "%s acknowledged %s, but %s it after %s on a perfect network.%s"
@@ -190,7 +187,7 @@ record Judge(
   private List<String> duplicates() {
     List<String> sentences = new ArrayList<>();
     for (Value value : values) {
-      List<String> nodes = whose(read -> Collections.frequency(read, value.value()) > 1);
+      List<String> nodes = breaching(value, true);
       if (!nodes.isEmpty()) {
         sentences.add(subject(nodes, "lists", "list") + " " + value.value() + " more than once.");
       }
@@ -199,14 +196,25 @@ record Judge(
   }
 
   private List<String> invented() {
-    List<String> given = values.stream().map(Value::value).toList();
-    List<String> sentences = new ArrayList<>();
-    for (String node : whose(read -> !given.containsAll(read))) {
-      List<String> others =
-          read(node).stream().filter(it -> !given.contains(it)).distinct().toList();
-      sentences.add(node + " lists " + Phrases.some(others, MAX_LISTED) + ", which nobody gave.");
-    }
-    return sentences;
+    return whose(read -> !read.stream().allMatch(this::isGiven)).stream()
+        .map(it -> it + " lists " + Phrases.some(invented(it), MAX_LISTED) + ", which nobody gave.")
+        .toList();
+  }
+
+  private List<String> invented(String node) {
+    return read(node).stream().filter(it -> !isGiven(it)).distinct().toList();
+  }
+
+  private boolean isGiven(String value) {
+    return values.stream().anyMatch(it -> it.value().equals(value));
+  }
+
+  /** Returns the nodes that break the promise for a value. */
+  private List<String> breaching(Value value, boolean isRepeated) {
+    return broken().stream()
+        .filter(it -> it.value.equals(value.value()) && it.isRepeated == isRepeated)
+        .map(Breach::node)
+        .toList();
   }
 
   private String unacknowledged(Value value) {
@@ -218,11 +226,6 @@ record Judge(
             holders.isEmpty() ? "No node has" : subject(holders, "has", "have"));
   }
 
-  private boolean doSurvivorsDisagree() {
-    return !crashes.isEmpty()
-        && survivors().stream().map(node -> new TreeSet<>(read(node))).distinct().count() > 1;
-  }
-
   private String whyMissed(Rules.Goal goal) {
     if (goal == Rules.Goal.DUPLICATE) {
       return "no node lists a value twice";
@@ -230,6 +233,10 @@ record Judge(
     return crashes.isEmpty()
         ? "no node has crashed"
         : names(survivors()) + ", which did not crash, agree";
+  }
+
+  private List<String> silent() {
+    return rules.nodeIds().stream().filter(node -> reads.apply(node).isEmpty()).toList();
   }
 
   private List<String> survivors() {
