@@ -2,7 +2,6 @@ package glomers.workbench.cli;
 
 import glomers.workbench.console.Programs;
 import glomers.workbench.console.UsageException;
-import glomers.workbench.game.Bound;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.Rules;
 import glomers.workbench.program.SystemUnderTest;
@@ -55,13 +54,13 @@ final class ExhaustiveFlags {
       names = "--max-moves",
       paramLabel = "N",
       description = "The most moves in a game, not counting end (default: 5).")
-  private int maxMoves = Bound.DEFAULT.maxMoves();
+  private Optional<Integer> maxMoves = Optional.empty();
 
   @Option(
       names = "--values",
       paramLabel = "N",
       description = "The most values in a game (default: 3).")
-  private int values = Bound.DEFAULT.values();
+  private Optional<Integer> values = Optional.empty();
 
   @Option(
       names = "--cuts",
@@ -73,13 +72,13 @@ final class ExhaustiveFlags {
       names = "--timers",
       paramLabel = "N",
       description = "The most waits in a game (default: no limit).")
-  private int timers = Bound.DEFAULT.timers();
+  private Optional<Integer> timers = Optional.empty();
 
   @Option(
       names = "--max-states",
       paramLabel = "N",
       description = "Give up after this many states (default: 5000000).")
-  private long maxStates = Bound.DEFAULT.maxStates();
+  private Optional<Long> maxStates = Optional.empty();
 
   /** Whether {@code --exhaustive} is given. */
   boolean wanted() {
@@ -109,19 +108,20 @@ final class ExhaustiveFlags {
     Optional<Challenge> given = flags.value(Settings.CHALLENGE);
     Optional<Challenge> challenge = given.or(() -> own.flatMap(Challenge::of));
     Scenario limits = ScenarioBuilder.of(given.orElse(Challenge.DEFAULT).solved()).build();
-    return Exploration.of(Programs.inProcess(system))
-        .args(system.args())
-        .nodes(
-            nodes
-                .map(ExhaustiveFlags::clamped)
-                .orElse(Math.min(limits.nodeCount(), Rules.FREE.nodes())))
-        .topology(flags.value(Settings.TOPOLOGY).orElse(Rules.FREE.topology()))
-        .crashes(challenge.equals(Optional.of(Challenge.CRASH)))
-        .maxMoves(maxMoves)
-        .values(values)
-        .cuts(cuts.orElse(limits.faults().isEmpty() ? 0 : Bound.DEFAULT.cuts()))
-        .timers(timers)
-        .maxStates(maxStates);
+    Exploration exploration = Exploration.of(Programs.inProcess(system)).args(system.args());
+    exploration.crashes(challenge.equals(Optional.of(Challenge.CRASH)));
+    flags.value(Settings.TOPOLOGY).ifPresent(exploration::topology);
+    try {
+      maxMoves.ifPresent(exploration::maxMoves);
+      values.ifPresent(exploration::values);
+      exploration.cuts(cuts.orElse(limits.faults().isEmpty() ? 0 : Rules.MAX_MOVES));
+      timers.ifPresent(exploration::timers);
+      maxStates.ifPresent(exploration::maxStates);
+      int usual = Math.min(limits.nodeCount(), Rules.FREE.nodes());
+      return exploration.nodes(nodes.map(ExhaustiveFlags::clamped).orElse(usual));
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(e.getMessage());
+    }
   }
 
   /** Returns the given flags that decide the search, as words. */

@@ -3,7 +3,6 @@ package glomers.workbench.play;
 import static glomers.workbench.finding.Phrases.count;
 
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.game.Bound;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.ExplorationResult;
 import glomers.workbench.program.LoadedProgram;
@@ -20,24 +19,6 @@ import java.util.TreeMap;
 public final class ExplorationText {
   private ExplorationText() {}
 
-  /** Says which games a search plays, in words that begin with "all games". */
-  public static String bound(Exploration exploration) {
-    Bound bound = exploration.bound();
-    List<String> limits = new ArrayList<>(List.of("at most " + count(bound.values(), "value")));
-    if (bound.cuts() < bound.maxMoves()) {
-      limits.add(atMost(bound.cuts(), bound.cuts() == 1 ? "cut or drop" : "cuts or drops"));
-    }
-    if (bound.timers() < bound.maxMoves()) {
-      limits.add(atMost(bound.timers(), bound.timers() == 1 ? "wait" : "waits"));
-    }
-    return "all games of up to %s on %s, with %s, and %s"
-        .formatted(
-            count(bound.maxMoves(), "move"),
-            count(exploration.rules().nodes(), "node"),
-            String.join(", ", limits),
-            bound.hasCrashes() ? "with crashes" : "without crashes");
-  }
-
   /** Says why a program makes the search slow, if a static field is the reason. */
   public static Optional<String> slowness(SystemUnderTest system) {
     String text =
@@ -47,10 +28,6 @@ public final class ExplorationText {
         .filter(LoadedProgram.class::isInstance)
         .flatMap(it -> ((LoadedProgram) it).mutableStatic())
         .map(text::formatted);
-  }
-
-  private static String atMost(int count, String things) {
-    return (count == 0 ? "no " : "at most " + count + " ") + things;
   }
 
   /** Says what a search has covered, and why that proves less than it should. */
@@ -85,7 +62,7 @@ public final class ExplorationText {
   public static Map<String, Object> json(Exploration exploration, ExplorationResult explored) {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("valid?", explored.verdict().toJson());
-    map.put("bound", bound(exploration));
+    map.put("bound", exploration.toString());
     map.put("covered", explored.covered());
     map.put("states", explored.states());
     map.put("shortened", explored.shortened());

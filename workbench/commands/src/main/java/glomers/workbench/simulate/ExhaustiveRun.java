@@ -4,7 +4,6 @@ import glomers.workbench.console.Output;
 import glomers.workbench.console.Paint;
 import glomers.workbench.console.Programs;
 import glomers.workbench.console.ProgressLine;
-import glomers.workbench.console.UsageException;
 import glomers.workbench.game.Cause;
 import glomers.workbench.game.Exploration;
 import glomers.workbench.game.ExplorationResult;
@@ -35,11 +34,7 @@ public record ExhaustiveRun(
     SystemUnderTest system, Exploration exploration, List<String> flags, Output output) {
   /** Searches, and prints the result. */
   public ExplorationResult run() {
-    try {
-      output.say(Lines.wrapped(system.title() + ": playing " + ExplorationText.bound(exploration)));
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(e.getMessage());
-    }
+    output.say(Lines.wrapped(system.title() + ": playing " + exploration));
     ExplorationText.slowness(system).ifPresent(text -> output.say(new Row("slow", text)));
     long begin = System.nanoTime();
     ExplorationResult explored;

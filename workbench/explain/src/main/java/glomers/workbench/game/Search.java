@@ -12,7 +12,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -28,9 +27,7 @@ final class Search {
   private static final List<Kind> HARMLESS = List.of(Kind.GIVE, Kind.DELIVER, Kind.DELIVER_ALL);
 
   private final Setup setup;
-  private final Bound bound;
-  private final Consumer<String> progress;
-  private final Consumer<String> onException;
+  private final Exploration exploration;
   private final Trial trial;
   private final Set<Long> states = new LinkedHashSet<>();
   private List<Played> frontier = new ArrayList<>(); // the games that get another move
@@ -42,12 +39,10 @@ final class Search {
   private Optional<Played> suspect = Optional.empty(); // the first with a needless error
   private boolean hasNamedException;
 
-  Search(Setup setup, Bound bound, Consumer<String> progress, Consumer<String> onException) {
+  Search(Setup setup, Exploration exploration) {
     this.setup = setup;
-    this.bound = bound;
-    this.progress = progress;
-    this.onException = onException;
-    trial = new Trial(setup, bound);
+    this.exploration = exploration;
+    trial = new Trial(setup, exploration);
   }
 
   ExplorationResult run() throws InterruptedException {
@@ -62,11 +57,12 @@ final class Search {
           SeedRange.count(games.size()),
           index -> continuations(games.get((int) index)),
           played -> {
-            progress.accept(100 * ++done[0] / games.size() + "% of the games of " + length);
+            long percent = 100 * ++done[0] / games.size();
+            exploration.progress.accept(percent + "% of the games of " + length);
             return take(played);
           });
     }
-    covered = goesOn() ? bound.maxMoves() : covered;
+    covered = goesOn() ? exploration.maxMoves : covered;
     if (goesOn() && shown.isEmpty() && suspect.isPresent()) {
       String what =
           suspect.get().outcome().exception().isPresent()
@@ -102,8 +98,8 @@ final class Search {
         if (game.outcome().result() != Result.NOT_WON || game.outcome().isHopeless()) {
           confirm(game);
         }
-        if (goesOn() && states.size() > bound.maxStates()) {
-          unfinished = "The search exceeded " + Phrases.count(bound.maxStates(), "state") + ".";
+        if (goesOn() && states.size() > exploration.maxStates) {
+          unfinished = "The search exceeded " + Phrases.count(exploration.maxStates, "state") + ".";
         }
       }
     }
@@ -119,7 +115,7 @@ final class Search {
     if (game.moves().stream().map(Move::kind).allMatch(HARMLESS::contains)) {
       if (exception.isPresent() && !hasNamedException) {
         hasNamedException = true;
-        onException.accept(exception.get());
+        exploration.onException.accept(exception.get());
         suspect = Optional.of(game);
       } else if (suspect.isEmpty() && !game.outcome().isAllOk()) {
         suspect = Optional.of(game);

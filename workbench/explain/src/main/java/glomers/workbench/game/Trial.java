@@ -21,7 +21,7 @@ final class Trial {
   private static final int GROWTH = 8;
 
   private final Setup setup;
-  private final Bound bound;
+  private final NextMoves nextMoves;
   private final Map<Long, Outcome> outcomes = new ConcurrentHashMap<>(); // by the table's state
 
   /**
@@ -51,9 +51,9 @@ final class Trial {
         new Outcome(Result.NOT_JUDGED, false, false, true, Optional.empty());
   }
 
-  Trial(Setup setup, Bound bound) {
+  Trial(Setup setup, Exploration limits) {
     this.setup = setup;
-    this.bound = bound;
+    nextMoves = new NextMoves(limits);
   }
 
   Played play(List<Move> moves) {
@@ -73,12 +73,12 @@ final class Trial {
   private Played play(Game game, List<Move> moves, int maxTimers) {
     game.apply(moves);
     long onTable = game.table.state();
-    long state = Table.mix(onTable, bound.used(moves));
+    long state = Table.mix(onTable, nextMoves.used(moves));
     List<Move> possible = game.possible();
     for (Move move : possible) {
       state = move.kind() == Kind.HEAL ? Table.mix(state, move.target().hashCode()) : state;
     }
-    List<Move> next = bound.next(moves, possible, game.table.links::oldest);
+    List<Move> next = nextMoves.after(moves, possible, game.table.links::oldest);
     Outcome outcome = outcomes.get(onTable);
     if (outcome == null) {
       boolean isShortened = game.end(maxTimers);

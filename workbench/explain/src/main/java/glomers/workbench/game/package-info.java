@@ -11,6 +11,6 @@
  * Judge} decides who has won. A {@link glomers.workbench.game.Cause} explains a win.
  *
  * <p>An {@link glomers.workbench.game.Exploration} looks for a win: its {@code Search} goes through
- * all games within a {@code Bound}, and plays each as a quick {@code Trial}.
+ * the games that {@code NextMoves} allows, and plays each as a quick {@code Trial}.
  */
 package glomers.workbench.game;

@@ -104,9 +104,9 @@ class EveryGameTest {
   /** Lists all games that begin with some moves, from what a player sees of each position. */
   private static List<String> games(
       Supplier<NodeProgram> program, Exploration exploration, List<String> moves) {
-    Bound bound = exploration.bound();
+
     List<String> games = new ArrayList<>(List.of(String.join("; ", moves)));
-    if (moves.size() == bound.maxMoves()) {
+    if (moves.size() == exploration.maxMoves) {
       return games;
     }
     Position position = play(program, exploration, games.get(0));
@@ -121,10 +121,10 @@ class EveryGameTest {
     }
     for (String move : next) {
       List<String> longer = Stream.concat(moves.stream(), Stream.of(move)).toList();
-      if (count(longer, "give") <= bound.values()
-          && count(longer, "cut") + count(longer, "drop") <= bound.cuts()
-          && count(longer, "wait") <= bound.timers()
-          && count(longer, "crash") <= (bound.hasCrashes() ? ANY : 0)) {
+      if (count(longer, "give") <= exploration.values
+          && count(longer, "cut") + count(longer, "drop") <= exploration.cuts
+          && count(longer, "wait") <= exploration.timers
+          && count(longer, "crash") <= (exploration.hasCrashes ? ANY : 0)) {
         games.addAll(games(program, exploration, longer));
       }
     }

@@ -42,8 +42,8 @@ class ExplorationTest {
     Setup setup = new Setup(() -> new Gossip(Habit.RIGHT), List.of(), of(Habit.RIGHT).rules());
     List<Move> drops = Move.parseAll("give n0; wait; wait; drop n0-n1; drop n0-n1");
     List<Move> cut = Move.parseAll("give n0; wait; wait; cut n0-n1; heal n0-n1");
-    Trial unlimited = new Trial(setup, of(Habit.RIGHT).maxMoves(9).bound());
-    Trial limited = new Trial(setup, of(Habit.RIGHT).maxMoves(9).cuts(2).bound());
+    Trial unlimited = new Trial(setup, of(Habit.RIGHT).maxMoves(9));
+    Trial limited = new Trial(setup, of(Habit.RIGHT).maxMoves(9).cuts(2));
 
     assertThat(unlimited.play(drops).state()).isEqualTo(unlimited.play(cut).state());
     assertThat(limited.play(drops).state()).isNotEqualTo(limited.play(cut).state());

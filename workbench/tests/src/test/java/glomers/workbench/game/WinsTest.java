@@ -53,7 +53,7 @@ class WinsTest {
     boolean isMistake = puzzle.cure().equals("3c-three-tries");
     Setup cure = setup((isMistake ? "docs/mistakes/" : "") + puzzle.cure(), puzzle.rules());
 
-    ExplorationResult search = new Search(setup, bound(puzzle, 0), text -> {}, text -> {}).run();
+    ExplorationResult search = new Search(setup, limits(setup, puzzle, 0)).run();
     assertThat(search.counterexample().orElseThrow().moves()).hasSize(puzzle.shortest() + 1);
 
     List<List<Move>> wins = wins(setup, puzzle);
@@ -139,7 +139,7 @@ class WinsTest {
 
   /** Returns a sample of the wins that are at most three moves longer than the shortest. */
   private static List<List<Move>> wins(Setup setup, Puzzle puzzle) {
-    Trial trial = new Trial(setup, bound(puzzle, 3));
+    Trial trial = new Trial(setup, limits(setup, puzzle, 3));
     Random random = new Random(1);
     Set<Long> states = new HashSet<>();
     List<List<Move>> wins = new ArrayList<>();
@@ -162,12 +162,13 @@ class WinsTest {
     return wins.stream().limit(MAX_WINS).toList();
   }
 
-  private static Bound bound(Puzzle puzzle, int extraMoves) {
+  private static Exploration limits(Setup setup, Puzzle puzzle, int extraMoves) {
     Rules rules = puzzle.rules();
-    int any = Rules.MAX_MOVES;
-    int cuts = rules.attacks().isEmpty() ? 0 : any;
-    return new Bound(
-        puzzle.shortest() + extraMoves, rules.values(), cuts, any, true, Bound.DEFAULT.maxStates());
+    return Exploration.of(setup.program())
+        .maxMoves(puzzle.shortest() + extraMoves)
+        .values(rules.values())
+        .cuts(rules.attacks().isEmpty() ? 0 : Rules.MAX_MOVES)
+        .crashes(true);
   }
 
   private static Position play(Setup setup, List<Move> moves) {
