@@ -17,10 +17,10 @@ import java.util.Optional;
  * @param journal the file of messages between nodes and their fates, or of the first {@link
  *     #MAX_MESSAGES} of them; empty if no page is to be written
  */
-public record ComparedRun(Row row, Map<String, Object> json, Optional<Path> journal) {
+record ComparedRun(Row row, Map<String, Object> json, Optional<Path> journal) {
 
   /** How many messages between nodes of a run the page looks at. */
-  public static final long MAX_MESSAGES = 12_000;
+  static final long MAX_MESSAGES = 12_000;
 
   /** Judges a run with targets by another challenge with the same settings. The JSON stays. */
   ComparedRun judgedBy(Challenge challenge) {

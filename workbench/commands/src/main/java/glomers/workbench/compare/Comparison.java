@@ -1,7 +1,6 @@
 package glomers.workbench.compare;
 
 import glomers.workbench.checker.Verdict;
-import glomers.workbench.compare.ComparisonPage.Heading;
 import glomers.workbench.compare.ComparisonRuns.Entry;
 import glomers.workbench.compare.ComparisonTable.Row;
 import glomers.workbench.console.NamedProgram;
@@ -13,6 +12,7 @@ import glomers.workbench.console.Programs;
 import glomers.workbench.console.ProgressLine;
 import glomers.workbench.console.ScenarioArguments;
 import glomers.workbench.console.StopSignal;
+import glomers.workbench.console.SweepRunner;
 import glomers.workbench.console.UserException;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.program.RepeatCommand;
@@ -22,7 +22,6 @@ import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.Store;
 import glomers.workbench.report.VerdictText;
-import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
@@ -36,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -75,12 +73,7 @@ public record Comparison(
         new ProgramSelection(given, hasCrashes)
             .lineup(nodeArgs, use, isOneScenario ? Map.of() : scenarios, challenge);
     try {
-      if (seeds.isPresent()) {
-        LongFunction<List<Entry>> entries = seed -> entries(lineup, it -> it.withSeed(seed));
-        return new SweepComparison(lineup, isOneScenario, entries, output)
-            .run(seeds.get(), command(real), stop);
-      }
-      return compare(lineup, entries(lineup, it -> it), output, stop);
+      return seeds.isPresent() ? sweep(lineup, output, stop) : compare(lineup, output, stop);
     } catch (IOException | UncheckedIOException e) {
       throw new UserException(e);
     }
@@ -93,95 +86,104 @@ public record Comparison(
       Scenario scenario = seeded.apply(named.getValue());
       for (ComparedProgram program : lineup.all()) {
         String command = command(program.system(), scenario);
-        entries.add(new Entry(named.getKey(), program, scenario, command));
+        boolean counts = counts(lineup, program, named.getKey());
+        entries.add(new Entry(named.getKey(), program, scenario, command, counts));
       }
     }
     return entries;
   }
 
-  /** Compares the programs in each scenario, and returns the exit status. */
-  private int compare(Lineup lineup, List<Entry> entries, Output output, StopSignal stop)
+  /**
+   * Whether a program decides the exit status in a scenario. The user's own programs do, or else
+   * the named ones, or else all. Unless the user chose the scenario, it must fit their challenge.
+   */
+  private boolean counts(Lineup lineup, ComparedProgram program, String scenario) {
+    boolean isAll = lineup.judged().isEmpty();
+    boolean fits =
+        (isAll || seeds.isPresent())
+            ? program.challenge().orElse(Challenge.DEFAULT).id().equals(scenario)
+            : !program.notWrittenFor().contains(scenario);
+    return (isAll || lineup.judged().contains(program)) && (isOneScenario || fits);
+  }
+
+  /** Compares the programs with many seeds, in the only scenario. Its page shows one seed. */
+  private int sweep(Lineup lineup, Output output, StopSignal stop)
       throws IOException, UserException, InterruptedException {
-    Ran ran;
+    LongFunction<List<Entry>> ofSeed = seed -> entries(lineup, it -> it.withSeed(seed));
+    List<Entry> first = ofSeed.apply(seeds.get().first());
+    String name = first.getFirst().settings();
+    String title = ComparisonTable.title(name, first.getFirst().scenario());
+    Sweeps sweeps = new Sweeps(lineup, output);
+    SweepRunner runner = new SweepRunner(seeds.get(), output, stop);
+    boolean isStopped =
+        runner.run("compare", title, seed -> sweeps.simulate(ofSeed.apply(seed)), sweeps::collect);
+    Grid grid = new Grid(lineup, first, List.of(), Optional.of(name), sweeps.byProgram);
+    ExitStatus status = ExitStatus.of(grid, isOneScenario);
+    if (!output.json()) {
+      System.out.println(SweepTable.of(grid.sweeps(_ -> true)) + Lines.wrapped(status.text()));
+    }
+    if (output.wantsPage() && !isStopped) {
+      List<Entry> shown = grid.tellingSeed().map(ofSeed::apply).orElse(first);
+      List<ComparedRun> runs = new ComparisonRuns(shown, false).run(output, stop);
+      Path page = Store.createComparison(output.store().path());
+      Grid whole = new Grid(lineup, shown, runs, grid.swept(), grid.sweeps());
+      ComparisonPage.write(page, whole, status, List.of(), command(real), List.of());
+      output.say("The report is in " + page);
+      output.open(Optional.of(page));
+    }
+    return runner.conclude(status.verdict(), status.targets(), isStopped);
+  }
+
+  /** Compares the programs in each scenario. */
+  private int compare(Lineup lineup, Output output, StopSignal stop)
+      throws IOException, UserException, InterruptedException {
+    Grid grid;
     ExitStatus status;
+    boolean isStopped;
     Optional<Path> page = Optional.empty();
     try (ProgressLine line = new ProgressLine("compare")) {
       if (!isReal()) { // a test shows its own progress
         line.follow(() -> "simulating");
       }
-      ran = runAll(lineup, entries, output, stop);
-      status = judge(lineup, ran);
-      if (output.wantsPage() && !ran.isStopped) {
+      grid = runAll(lineup, output, stop);
+      isStopped = stop.isRequested();
+      status = ExitStatus.of(grid, isOneScenario);
+      if (output.wantsPage() && !isStopped) {
         line.follow(() -> "writing the page");
-        page = Optional.of(writePage(lineup, ran, status, output, stop));
+        page = Optional.of(Store.createComparison(output.store().path()));
+        List<String> notes = grid.lessons().stream().flatMap(Lesson::notes).toList();
+        List<ComparedRun> detour =
+            isOneScenario || isReal() ? List.of() : Detour.run(lineup, output, stop);
+        ComparisonPage.write(page.get(), grid, status, notes, command(real), detour);
       }
     }
     if (output.json()) {
-      System.out.println(Results.json(ran.runs.stream().map(ComparedRun::json).toList()));
+      System.out.println(Results.json(grid.runs().stream().map(ComparedRun::json).toList()));
     } else {
-      printTables(lineup, ran);
-      printVerdict(lineup, ran, status, page);
+      printTables(grid);
+      if (isStopped) {
+        System.out.println(Paint.stdout().stopped());
+      } else {
+        printVerdict(grid, status, page);
+      }
     }
     output.open(page);
-    return VerdictText.exitStatus(status.verdict().and(targetsVerdict(lineup, ran)));
+    return VerdictText.exitStatus(status.verdict().and(status.targets()));
   }
 
-  /**
-   * The results of a comparison's runs.
-   *
-   * @param counting the entries that decide the exit status
-   * @param costed the challenge whose costs are shown
-   * @param sweeps each program's seeds in that challenge; empty if only one seed ran
-   */
-  private record Ran(
-      ComparisonRuns planned,
-      List<ComparedRun> runs,
-      List<Entry> counting,
-      Optional<String> costed,
-      Map<ComparedProgram, ProgramSweep> sweeps,
-      boolean isStopped) {
-    List<Row> rows(Predicate<Entry> wanted) {
-      return planned.select(runs, wanted).stream().map(ComparedRun::row).toList();
-    }
-
-    List<Lesson> lessons(Lineup lineup) {
-      return lineup.all().stream()
-          .map(program -> new Lesson(program, rows(it -> it.program().equals(program))))
-          .toList();
-    }
-
-    /**
-     * Returns the sweeps that count, and that failed a seed or were cut short. Leaves out a program
-     * that fails as intended, because its own run already decides the status.
-     */
-    List<ProgramSweep> troubled() {
-      return counting.stream()
-          .filter(it -> !sweeps.isEmpty() && it.settings().equals(costed.get()))
-          .filter(it -> !failsAsIntended(it))
-          .map(it -> sweeps.get(it.program()))
-          .filter(it -> it.first(Verdict.INVALID).isPresent() || it.whyCutShort().isPresent())
-          .toList();
-    }
-
-    private boolean failsAsIntended(Entry entry) {
-      List<Row> own = rows(entry::equals);
-      return own.stream().anyMatch(new Lesson(entry.program(), own)::failsAsIntended);
-    }
-  }
-
-  private Ran runAll(Lineup lineup, List<Entry> entries, Output output, StopSignal stop)
+  private Grid runAll(Lineup lineup, Output output, StopSignal stop)
       throws UserException, InterruptedException {
-    List<Entry> counting =
-        entries.stream().filter(it -> ExitStatus.counts(it, lineup, isOneScenario)).toList();
-    Optional<String> costed = challengeWithCosts(counting);
+    List<Entry> entries = entries(lineup, it -> it);
+    Optional<String> costed = challengeWithCosts(entries);
     boolean runsSeeds = !isOneRun && !isReal() && !output.json(); // JSON has only single runs
 
-    ComparisonRuns planned = new ComparisonRuns(entries, isReal());
-    List<ComparedRun> single = planned.run(output, stop);
+    List<ComparedRun> single = new ComparisonRuns(entries, isReal()).run(output, stop);
     boolean fitsHeap =
         single.stream().noneMatch(it -> it.row().outcome().has(FindingKind.OUT_OF_MEMORY));
     Map<ComparedProgram, ProgramSweep> sweeps =
-        costed.isPresent() && runsSeeds && fitsHeap ? sweep(lineup, costed.get(), stop) : Map.of();
+        costed.isPresent() && runsSeeds && fitsHeap
+            ? measure(lineup, costed.get(), stop)
+            : Map.of();
     List<ComparedRun> runs = new ArrayList<>();
     for (ComparedRun run : single) {
       ComparedProgram program = entries.get(runs.size()).program();
@@ -193,66 +195,22 @@ public record Comparison(
       }
       runs.add(isOneScenario ? run : run.judgedBy(lineup.aimOf(program)));
     }
-    return new Ran(planned, runs, counting, costed, sweeps, stop.isRequested());
-  }
-
-  private ExitStatus judge(Lineup lineup, Ran ran) {
-    List<Row> counted = ran.rows(ran.counting::contains);
-    String about = about(lineup.judged());
-    boolean isSwept = !ran.sweeps.isEmpty() && !ran.isStopped;
-    ExitStatus status = ExitStatus.ofOneSeed(about, counted, ran.lessons(lineup), isSwept);
-    if (isOneScenario && isSwept) {
-      List<ComparedProgram> programs = ran.counting.stream().map(Entry::program).toList();
-      status = status.countingSeeds(about, programs.stream().map(ran.sweeps::get).toList());
-    }
-    if (!ran.troubled().isEmpty()) {
-      return status.withFailures(ran.costed.get(), ran.troubled());
-    }
-    return given.isEmpty() && !isOneScenario && !ran.isStopped ? status.ofParts() : status;
-  }
-
-  private Path writePage(Lineup lineup, Ran ran, ExitStatus status, Output output, StopSignal stop)
-      throws IOException, UserException, InterruptedException {
-    List<String> notes = ran.lessons(lineup).stream().flatMap(Lesson::notes).toList();
-    Heading heading = new Heading(status.verdict(), status.text(), notes, command(real));
-    Path page = Store.createComparison(output.store().path());
-    List<ComparedRun> detour =
-        isOneScenario || isReal() ? List.of() : Detour.run(lineup, output, stop);
-    ComparisonPage.write(
-        page, heading, lineup, ran.runs, detour, ran.costed.orElse(""), ran.sweeps);
-    return page;
-  }
-
-  private void printTables(Lineup lineup, Ran ran) {
-    List<Lesson> lessons = ran.lessons(lineup);
-    Optional<CostTable> costs =
-        ran.costed
-            .filter(id -> !isOneScenario || !ran.sweeps.isEmpty())
-            .map(id -> costs(id, lessons, ran.sweeps));
-    if (isOneScenario) {
-      List<Row> rows = ran.rows(any -> true);
-      System.out.print(Paint.stdout().table(ComparisonTable.of(rows)));
-      System.out.print(ComparisonTable.legend(rows) + Lesson.text(lessons, costs.isPresent()));
-      costs.ifPresent(table -> System.out.print("\n" + Overview.costText(table, lessons)));
-    } else {
-      System.out.print(new Overview(lessons, costs, lineup.aimsAtTargets()).text(Paint.stdout()));
-      lessons.stream().flatMap(Lesson::notes).map(Overview::wrapped).forEach(System.out::println);
-    }
+    return new Grid(lineup, entries, runs, costed, sweeps);
   }
 
   /**
    * Returns the latest challenge that counts. 3a has no costs, and 3d and 3e have their targets.
    */
-  private static Optional<String> challengeWithCosts(List<Entry> counting) {
+  private static Optional<String> challengeWithCosts(List<Entry> entries) {
     List<String> skipped = List.of(Challenge.C3A.id(), Challenge.C3D.id(), Challenge.C3E.id());
-    return counting.stream()
+    return entries.stream()
+        .filter(it -> it.counts() && !skipped.contains(it.settings()))
         .map(Entry::settings)
-        .filter(id -> !skipped.contains(id))
         .reduce((earlier, later) -> later);
   }
 
   /** Measures each program's costs in a challenge. Returns no runs if the user stops it. */
-  private Map<ComparedProgram, ProgramSweep> sweep(Lineup lineup, String id, StopSignal stop)
+  private Map<ComparedProgram, ProgramSweep> measure(Lineup lineup, String id, StopSignal stop)
       throws InterruptedException {
     Map<ComparedProgram, ProgramSweep> sweeps = new LinkedHashMap<>();
     for (ComparedProgram it : lineup.all()) {
@@ -268,51 +226,48 @@ public record Comparison(
     return stop.isRequested() ? Map.of() : sweeps;
   }
 
-  private CostTable costs(
-      String id, List<Lesson> lessons, Map<ComparedProgram, ProgramSweep> sweeps) {
-    return sweeps.isEmpty()
-        ? CostTable.ofOneSeed(
-            id, scenarios.get(id), lessons.stream().map(it -> it.runsIn(id)).toList())
-        : CostTable.of(id, scenarios.get(id), CostTable.SEEDS, List.copyOf(sweeps.values()));
+  private void printTables(Grid grid) {
+    List<Lesson> lessons = grid.lessons();
+    Optional<CostTable> costs =
+        grid.swept()
+            .filter(_ -> !isOneScenario || !grid.sweeps().isEmpty())
+            .map(id -> costs(id, grid));
+    if (isOneScenario) {
+      List<Row> rows = grid.rows(_ -> true);
+      System.out.print(Paint.stdout().table(ComparisonTable.of(rows)));
+      System.out.print(ComparisonTable.legend(rows) + Lesson.text(lessons, costs.isPresent()));
+      costs.ifPresent(table -> System.out.print("\n" + Overview.costText(table, lessons)));
+    } else {
+      System.out.print(
+          new Overview(lessons, costs, grid.lineup().aimsAtTargets()).text(Paint.stdout()));
+      lessons.stream().flatMap(Lesson::notes).map(Overview::wrapped).forEach(System.out::println);
+    }
   }
 
-  private void printVerdict(Lineup lineup, Ran ran, ExitStatus status, Optional<Path> page) {
-    Paint paint = Paint.stdout();
-    if (ran.isStopped) {
-      System.out.println(paint.stopped());
-      return;
-    }
+  private CostTable costs(String id, Grid grid) {
+    return grid.sweeps().isEmpty()
+        ? CostTable.ofOneSeed(
+            id, scenarios.get(id), grid.lessons().stream().map(it -> it.runsIn(id)).toList())
+        : CostTable.of(id, scenarios.get(id), CostTable.SEEDS, grid.sweeps(_ -> true));
+  }
+
+  private void printVerdict(Grid grid, ExitStatus status, Optional<Path> page) {
     given.forEach(it -> it.staleness().map(Lines::wrapped).ifPresent(System.out::println));
     System.out.println(
         isOneScenario ? Lines.wrapped(status.text()) : Overview.wrapped(status.text()));
-    for (ProgramSweep failed : ran.troubled()) {
+    for (ProgramSweep failed : grid.troubled()) {
       String name = failed.name() + ": ";
       failed.first(Verdict.INVALID).ifPresent(it -> System.out.print(SweepTable.failure(name, it)));
     }
-    printEnd(page, ran.sweeps.isEmpty(), status.verdict());
-    System.out.println(paint.lastLine(status.verdict(), targetsVerdict(lineup, ran)));
-  }
-
-  /** Judges the targets of the programs that must meet them. */
-  private Verdict targetsVerdict(Lineup lineup, Ran ran) {
-    return ran.lessons(lineup).stream()
-        .flatMap(lesson ->
-            lesson.runWithTargets().stream()
-                .filter(
-                    run -> lineup.mustMeetTargets(lesson.program(), run.scenario(), isOneScenario)))
-        .map(Outcome::targetsVerdict)
-        .reduce(Verdict.VALID, Verdict::and);
-  }
-
-  private void printEnd(Optional<Path> page, boolean isOneSeed, Verdict verdict) {
-    if (isOneSeed && !isReal()) {
+    if (grid.sweeps().isEmpty() && !isReal()) {
       System.out.println("Results can vary by seed. To compare over 100 seeds, add --seeds 100.");
     }
     page.ifPresent(file -> System.out.println("The report is in " + file));
-    if (given.isEmpty() && verdict == Verdict.VALID) {
+    if (given.isEmpty() && status.verdict() == Verdict.VALID) {
       String next = page.isPresent() ? "Next, open the report and read" : "Next, read";
       System.out.println(next + " chapter 1: " + RepeatCommand.launcher() + " manual setup");
     }
+    System.out.println(Paint.stdout().lastLine(status.verdict(), status.targets()));
   }
 
   private boolean isReal() {
@@ -338,20 +293,5 @@ public record Comparison(
     words.addAll(arguments.words());
     seeds.ifPresent(range -> words.addAll(List.of("--seeds", range.first() + ".." + range.last())));
     return RepeatCommand.of(words, nodeArgs);
-  }
-
-  /** Names the runs that the verdict covers. */
-  private String about(List<ComparedProgram> judged) {
-    if (judged.isEmpty()) {
-      return isOneScenario
-          ? "all programs"
-          : "our programs, each in the challenge it is written for";
-    }
-    boolean isOne = judged.size() == 1;
-    if (judged.get(0).isOurs()) {
-      String which = isOne ? judged.get(0).system().label() : "these programs";
-      return isOneScenario ? which : "the challenges that " + which + " should pass";
-    }
-    return isOne ? "your program" : "your programs";
   }
 }

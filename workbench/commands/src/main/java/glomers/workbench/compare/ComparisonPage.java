@@ -1,10 +1,9 @@
 package glomers.workbench.compare;
 
-import glomers.workbench.checker.Verdict;
+import glomers.workbench.compare.ComparisonRuns.Entry;
 import glomers.workbench.page.HtmlPage;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.report.Judgement;
-import glomers.workbench.report.ProgramSweep;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.ScenarioText;
 import glomers.workbench.run.MissingValues;
@@ -22,50 +21,40 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** The page of a comparison: {@code comparison.html} in its directory of the store. */
-public final class ComparisonPage {
+final class ComparisonPage {
   private ComparisonPage() {}
-
-  /**
-   * What the page says first.
-   *
-   * @param text what the verdict is about, in words
-   * @param notes the failures that the verdict leaves out, in sentences
-   * @param command the command that repeats the comparison
-   */
-  public record Heading(Verdict verdict, String text, List<String> notes, String command) {}
 
   /**
    * Writes the page.
    *
-   * @param runs the runs of all programs in one scenario, in the order of {@link Lineup#all}, then
-   *     those in the next
+   * @param notes the failures that the verdict leaves out, in sentences
+   * @param command the command that repeats the comparison
    * @param detour the runs of the {@link Detour}; empty to leave it out
-   * @param swept the name of the scenario of the sweeps
-   * @param sweeps the runs of each program with many seeds; empty if there is only one seed
    */
-  public static void write(
+  static void write(
       Path file,
-      Heading heading,
-      Lineup lineup,
-      List<ComparedRun> runs,
-      List<ComparedRun> detour,
-      String swept,
-      Map<ComparedProgram, ProgramSweep> sweeps)
+      Grid grid,
+      ExitStatus status,
+      List<String> notes,
+      String command,
+      List<ComparedRun> detour)
       throws IOException {
+    Lineup lineup = grid.lineup();
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("format", 1);
-    data.put("valid?", heading.verdict.toJson());
-    data.put("text", heading.text);
-    data.put("notes", heading.notes);
-    data.put("command", heading.command);
+    data.put("valid?", status.verdict().toJson());
+    data.put("text", status.text());
+    data.put("notes", notes);
+    data.put("command", command);
     data.put("programs", programs(lineup));
     data.put("panes", lineup.panes().stream().map(lineup.columns()::indexOf).toList());
     data.put("aimsAtTargets", lineup.aimsAtTargets());
-    data.put("scenarios", scenarios(lineup, runs, sweeps.isEmpty() ? "" : swept));
+    data.put("scenarios", scenarios(grid));
     data.put("detour", Journeys.of(detour).orElse(null));
-    if (!sweeps.isEmpty()) {
-
-      data.put("sweeps", lineup.columns().stream().map(sweeps::get).map(SweepStrips::of).toList());
+    if (!grid.sweeps().isEmpty()) {
+      data.put(
+          "sweeps",
+          lineup.columns().stream().map(grid.sweeps()::get).map(SweepStrips::of).toList());
     }
     List<String> names = lineup.columns().stream().map(it -> it.system().label()).toList();
     HtmlPage.write(file, "Comparison of " + String.join(", ", names), "comparison.js", data);
@@ -122,31 +111,23 @@ public final class ComparisonPage {
     return changes;
   }
 
-  private static List<Object> scenarios(Lineup lineup, List<ComparedRun> runs, String swept)
-      throws IOException {
-    Map<String, List<ComparedRun>> byScenario = new LinkedHashMap<>();
-    for (ComparedRun run : runs) {
-      byScenario.computeIfAbsent(run.row().settings(), name -> new ArrayList<>()).add(run);
-    }
-    List<Integer> order = lineup.columns().stream().map(lineup.all()::indexOf).toList();
-    List<Lesson> lessons = new ArrayList<>();
-    for (int i : order) {
-      lessons.add(
-          new Lesson(
-              lineup.all().get(i),
-              byScenario.values().stream().map(it -> it.get(i).row()).toList()));
-    }
+  private static List<Object> scenarios(Grid grid) throws IOException {
+    List<ComparedProgram> columns = grid.lineup().columns();
+    List<Lesson> lessons = columns.stream().map(grid::lesson).toList();
+    List<String> names = grid.entries().stream().map(Entry::settings).distinct().toList();
     List<Object> maps = new ArrayList<>();
-    for (Map.Entry<String, List<ComparedRun>> entry : byScenario.entrySet()) {
-      List<ComparedRun> own = order.stream().map(entry.getValue()::get).toList();
+    for (String name : names) {
+      List<ComparedRun> runs = grid.runs(it -> it.settings().equals(name));
+      List<ComparedRun> own =
+          columns.stream().map(grid.lineup().all()::indexOf).map(runs::get).toList();
       Scenario scenario = own.get(0).row().outcome().scenario();
       Map<String, Object> map = new LinkedHashMap<>();
-      map.put("name", ComparisonTable.displayName(entry.getKey()));
-      map.put("heading", byScenario.size() > 1 ? Overview.heading(own.get(0).row(), false) : null);
+      map.put("name", ComparisonTable.displayName(name));
+      map.put("heading", names.size() > 1 ? Overview.heading(own.get(0).row(), false) : null);
       map.put("settings", ScenarioText.settings(scenario));
       map.put("seed", Long.toString(scenario.seed())); // JavaScript would round a large number
       map.put("whoseTargets", Lesson.whoseTargets(lessons));
-      map.put("isSwept", entry.getKey().equals(swept));
+      map.put("isSwept", !grid.sweeps().isEmpty() && name.equals(grid.swept().get()));
       // A table has one row for targets, so programs with different targets get none.
       boolean isShared = lessons.stream().map(Lesson::judgedBy).distinct().count() == 1;
       map.put(

@@ -34,9 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /**
  * Runs of every program in every scenario, in virtual time or as real processes. Immutable.
@@ -50,20 +48,12 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
    *
    * @param settings the name of the scenario
    * @param command repeats it
+   * @param counts whether it decides the exit status
    */
-  record Entry(String settings, ComparedProgram program, Scenario scenario, String command) {
+  record Entry(
+      String settings, ComparedProgram program, Scenario scenario, String command, boolean counts) {
     SystemUnderTest system() {
       return program.system();
-    }
-
-    /** Whether a part runs in its own challenge. */
-    boolean isAtHome() {
-      return system().isPart() && system().name().equals(settings);
-    }
-
-    /** Whether the program runs in a scenario where it must be valid. */
-    boolean counts() {
-      return !program.notWrittenFor().contains(settings);
     }
   }
 
@@ -89,14 +79,6 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
       }
     }
     return runs;
-  }
-
-  /**
-   * Returns the results of some entries. {@code rows} has one for each entry that ran, in order.
-   */
-  <T> List<T> select(List<T> rows, Predicate<Entry> wanted) {
-    IntStream indexes = IntStream.range(0, rows.size());
-    return indexes.filter(i -> wanted.test(entries.get(i))).mapToObj(rows::get).toList();
   }
 
   private String estimate() {

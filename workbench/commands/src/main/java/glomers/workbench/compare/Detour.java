@@ -29,7 +29,7 @@ final class Detour {
   static List<ComparedRun> run(Lineup lineup, Output output, StopSignal stop)
       throws UserException, InterruptedException {
     List<Entry> entries =
-        lineup.columns().stream().map(it -> new Entry("detour", it, SCENARIO, "")).toList();
+        lineup.columns().stream().map(it -> new Entry("detour", it, SCENARIO, "", false)).toList();
     return new ComparisonRuns(entries, false).run(output, stop);
   }
 

@@ -5,100 +5,120 @@ import glomers.workbench.compare.ComparisonRuns.Entry;
 import glomers.workbench.compare.ComparisonTable.Row;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.report.ProgramSweep;
-import glomers.workbench.run.SeedResult;
-import glomers.workbench.scenario.Challenge;
+import glomers.workbench.run.Outcome;
+import glomers.workbench.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides the exit status of {@code compare}: which runs count, and their overall verdict.
- * Immutable.
+ * Decides the exit status of {@code compare}, and words it. Immutable.
  *
+ * @param verdict the verdict on all runs that count
+ * @param targets the verdict on the targets of the programs that must meet them
  * @param text says which runs the verdict covers, and how many of them were valid
  */
-record ExitStatus(Verdict verdict, String text) {
+record ExitStatus(Verdict verdict, Verdict targets, String text) {
 
   /**
-   * Whether a run counts in a comparison with one seed. Those of the user's own programs count, or
-   * else those of the named ones, or else each part in its own challenge, or all in a chosen
-   * scenario.
-   */
-  static boolean counts(Entry entry, Lineup lineup, boolean isOneScenario) {
-    return lineup.judged().isEmpty()
-        ? isOneScenario || entry.isAtHome()
-        : lineup.judged().contains(entry.program()) && entry.counts();
-  }
-
-  /**
-   * Judges a comparison with one seed by the runs that count, except those that a lesson excuses.
+   * Judges the entries that count, with all their seeds, except the runs that a lesson excuses.
    *
-   * @param about names these runs
-   * @param namesSeed whether other seeds ran, too, which the count leaves out
+   * @param isOneScenario whether the user chose the scenario
    */
-  static ExitStatus ofOneSeed(
-      String about, List<Row> counted, List<Lesson> lessons, boolean namesSeed) {
-    List<Row> rows = new ArrayList<>(counted);
-    rows.removeAll(lessons.stream().flatMap(Lesson::excused).toList());
-    Stream<Verdict> verdicts = rows.stream().map(row -> row.outcome().verdict());
+  static ExitStatus of(Grid grid, boolean isOneScenario) {
+    List<Row> rows = new ArrayList<>(grid.rows(Entry::counts));
+    rows.removeAll(grid.lessons().stream().flatMap(Lesson::excused).toList());
+    Verdict ofRows = all(rows.stream().map(row -> row.outcome().verdict()));
+    Verdict ofSweeps = all(grid.sweeps(Entry::counts).stream().map(it -> verdict(it, grid)));
+    Verdict targets =
+        all(grid.lessons().stream().flatMap(it -> targets(it, grid, isOneScenario).stream()));
     return new ExitStatus(
-        verdicts.reduce(Verdict.VALID, Verdict::and), text(about, rows, namesSeed));
+        ofRows.and(ofSweeps),
+        targets,
+        grid.isOnlySwept() ? sweptText(grid) : text(grid, rows, ofRows, isOneScenario));
   }
 
-  /** Counts the seeds of the costs instead, if their scenario is the only one. */
-  ExitStatus countingSeeds(String about, List<ProgramSweep> counted) {
-    Stream<ProgramSweep> failed = counted.stream().filter(it -> it.summary().failures() > 0);
-    return new ExitStatus(verdict, text(about, counted) + notValid(failed.map(ProgramSweep::name)));
+  private static Verdict all(Stream<Verdict> verdicts) {
+    return verdicts.reduce(Verdict.VALID, Verdict::and);
   }
 
-  /** Words the verdict on our parts in their own challenges. */
-  ExitStatus ofParts() {
-    return verdict == Verdict.VALID
-        ? new ExitStatus(verdict, "Each program passes the challenge that it is written for.")
-        : this;
-  }
-
-  /** Adds programs that count, and that failed a seed of the costs, or could not run all seeds. */
-  ExitStatus withFailures(String challenge, List<ProgramSweep> failed) {
-    Verdict all = verdict;
-    List<String> sentences = new ArrayList<>(verdict == Verdict.VALID ? List.of() : List.of(text));
-    for (ProgramSweep program : failed) {
-      Optional<Long> seed = program.first(Verdict.INVALID).map(SeedResult::seed);
-      all = all.and(seed.isPresent() ? Verdict.INVALID : Verdict.UNKNOWN);
-      String what =
-          seed.map(it -> "fails challenge " + challenge + " with seed " + it)
-              .orElse("has no verdict in challenge " + challenge + ", because the memory ran out");
-      sentences.add("The program " + program.name() + " " + what);
+  /**
+   * Judges a program's seeds. If another program ended them by hanging, it has not passed. Among
+   * seeds that ran only for the costs, one without a verdict does not count.
+   */
+  private static Verdict verdict(ProgramSweep sweep, Grid grid) {
+    if (sweep.first(Verdict.INVALID).isPresent()) {
+      return Verdict.INVALID;
     }
-    return new ExitStatus(all, String.join(". ", sentences) + ".");
+    boolean isOpen = sweep.summary().failures() > 0 || grid.hung().isPresent();
+    return (grid.isOnlySwept() ? isOpen : sweep.whyCutShort().isPresent())
+        ? Verdict.UNKNOWN
+        : Verdict.VALID;
   }
 
-  /** Returns the programs that decide the exit status of {@code --seeds}. There is at least one. */
-  static List<ComparedProgram> countedInSweep(Lineup lineup, boolean isOneScenario) {
-    List<ComparedProgram> judged = lineup.judged().isEmpty() ? lineup.all() : lineup.judged();
-    Function<ComparedProgram, Challenge> challenge = it -> it.challenge().orElse(Challenge.DEFAULT);
-    Challenge latest = judged.stream().map(challenge).max(Challenge::compareTo).orElseThrow();
-    Challenge swept = lineup.judged().isEmpty() ? Challenge.DEFAULT : latest;
-    return judged.stream().filter(it -> isOneScenario || challenge.apply(it) == swept).toList();
+  /** Judges a program's targets; empty unless it must meet them. */
+  private static Optional<Verdict> targets(Lesson lesson, Grid grid, boolean isOneScenario) {
+    Predicate<Scenario> mustMeet =
+        it -> grid.lineup().mustMeetTargets(lesson.program(), it, isOneScenario);
+    return grid.isOnlySwept()
+        ? Optional.of(grid.sweeps().get(lesson.program()).summary().targetsVerdict())
+            .filter(_ -> mustMeet.test(grid.entries().getFirst().scenario()))
+        : lesson
+            .runWithTargets()
+            .filter(it -> mustMeet.test(it.scenario()))
+            .map(Outcome::targetsVerdict);
   }
 
-  /**
-   * Judges a comparison with many seeds.
-   *
-   * @param isAll whether all programs count
-   * @param hung the program that ended the sweep by hanging. Even if it does not count, the others
-   *     have then not passed
-   */
-  static ExitStatus ofSweep(List<ProgramSweep> counted, boolean isAll, Optional<String> hung) {
-    Verdict atBest = hung.isPresent() ? Verdict.UNKNOWN : Verdict.VALID;
+  private static String sweptText(Grid grid) {
+    List<ProgramSweep> counted = grid.sweeps(Entry::counts);
     String names = counted.stream().map(ProgramSweep::name).collect(Collectors.joining(", "));
-    String end = hung.map(name -> " (stopped early because " + name + " hangs)").orElse("");
-    return new ExitStatus(
-        counted.stream().map(it -> it.summary().verdict()).reduce(atBest, Verdict::and),
-        text(isAll ? "all programs" : names, counted) + end);
+    return text(counted.size() == grid.sweeps().size() ? "all programs" : names, counted)
+        + grid.hung().map(it -> " (stopped early because " + it.name() + " hangs)").orElse("");
+  }
+
+  private static String text(Grid grid, List<Row> rows, Verdict ofRows, boolean isOneScenario) {
+    String about = about(grid.lineup().judged(), isOneScenario);
+    List<ProgramSweep> counted = grid.sweeps(Entry::counts);
+    Stream<ProgramSweep> failed = counted.stream().filter(it -> it.summary().failures() > 0);
+    String text =
+        isOneScenario && !counted.isEmpty()
+            ? text(about, counted) + notValid(failed.map(ProgramSweep::name))
+            : text(about, rows, !counted.isEmpty());
+    if (!grid.troubled().isEmpty()) {
+      return grid.troubled().stream()
+          .map(it -> trouble(it, grid.swept().get()))
+          .collect(Collectors.joining(". ", ofRows == Verdict.VALID ? "" : text + ". ", "."));
+    }
+    return grid.lineup().named().isEmpty() && !isOneScenario && ofRows == Verdict.VALID
+        ? "Each program passes the challenge that it is written for."
+        : text;
+  }
+
+  private static String trouble(ProgramSweep program, String challenge) {
+    String what =
+        program
+            .first(Verdict.INVALID)
+            .map(it -> "fails challenge " + challenge + " with seed " + it.seed())
+            .orElse("has no verdict in challenge " + challenge + ", because the memory ran out");
+    return "The program " + program.name() + " " + what;
+  }
+
+  /** Names the runs that the verdict covers. */
+  private static String about(List<ComparedProgram> judged, boolean isOneScenario) {
+    if (judged.isEmpty()) {
+      return isOneScenario
+          ? "all programs"
+          : "our programs, each in the challenge it is written for";
+    }
+    boolean isOne = judged.size() == 1;
+    if (judged.get(0).isOurs()) {
+      String which = isOne ? judged.get(0).system().label() : "these programs";
+      return isOneScenario ? which : "the challenges that " + which + " should pass";
+    }
+    return isOne ? "your program" : "your programs";
   }
 
   private static String notValid(Stream<String> names) {

@@ -1,8 +1,7 @@
 /**
  * The work of {@code glomers compare}. Start with {@link glomers.workbench.compare.Comparison}.
- * {@code ProgramSelection} chooses the programs, {@code ComparisonRuns} or {@code SweepComparison}
- * runs them, and {@code ExitStatus} decides the verdict. {@code Overview}, {@link
- * glomers.workbench.compare.ComparisonTable} and {@link glomers.workbench.compare.ComparisonPage}
- * show the results.
+ * {@code ProgramSelection} chooses the programs, {@code ComparisonRuns} and {@code Sweeps} fill a
+ * {@code Grid} with their runs, and {@code ExitStatus} judges it. {@code Overview}, {@link
+ * glomers.workbench.compare.ComparisonTable} and {@code ComparisonPage} show the results.
  */
 package glomers.workbench.compare;

@@ -21,6 +21,7 @@ public final class ProgramSweep {
   private final Map<Verdict, SeedResult> first = new EnumMap<>(Verdict.class);
   private Optional<TargetsResult> targets = Optional.empty(); // of the latest run
   private long targetsMet;
+  private boolean hangs; // whether a handler did not end in the latest run
   private Optional<String> whyCutShort = Optional.empty();
 
   /** What is kept of each run. */
@@ -36,6 +37,7 @@ public final class ProgramSweep {
     runs.add(new Run(result.seed(), result.verdict(), figures));
     first.putIfAbsent(result.verdict(), result);
     targets = result.targets();
+    hangs = result.isHandlerTimeout();
     if (result.verdict() == Verdict.VALID && hasTargets(TargetsResult.Status.MET)) {
       targetsMet++;
     }
@@ -54,6 +56,10 @@ public final class ProgramSweep {
   /** Returns why the program did not run all seeds; empty if it did. */
   public Optional<String> whyCutShort() {
     return whyCutShort;
+  }
+
+  public boolean hangs() {
+    return hangs;
   }
 
   public String name() {
