@@ -3,7 +3,6 @@ package glomers.workbench.checker;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
 import glomers.workbench.history.ReadLog;
-import glomers.workbench.history.ReadSnapshot;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 
 /**
  * Jepsen's set-full checker, as Maelstrom's broadcast workload uses it. It checks that each value
@@ -33,8 +31,6 @@ public final class SetFull {
   private final Map<Long, Element> elements = new LinkedHashMap<>();
   private final Map<Integer, Operation> pendingReads = new LinkedHashMap<>(); // by process
   private final Map<ReadLog, List<Read>> reads = new LinkedHashMap<>();
-  // One log for each node whose reads have duplicates.
-  private final List<ReadLog> repeating = new ArrayList<>();
 
   private SetFull() {}
 
@@ -57,8 +53,6 @@ public final class SetFull {
    *     latency and then of value; at most 8 of them
    * @param stableLatencies the times from known to visible in all later reads, by quantile
    * @param lostLatencies the times from known to last seen, by quantile
-   * @param duplicated values that a single read showed more than once, with the maximum number of
-   *     times. Jepsen's checker never reports them, so they do not affect the verdict
    */
   public record Result(
       Verdict verdict,
@@ -69,8 +63,7 @@ public final class SetFull {
       List<Long> stale,
       List<Stale> worstStale,
       Map<String, Long> stableLatencies,
-      Map<String, Long> lostLatencies,
-      Map<Long, Integer> duplicated) {}
+      Map<String, Long> lostLatencies) {}
 
   /**
    * A value that some read did not show although it was known. Immutable.
@@ -150,11 +143,7 @@ public final class SetFull {
   }
 
   private void read(Operation invocation, Operation completion) {
-    ReadSnapshot reading = completion.reading();
-    ReadLog log = reading.log();
-    if (reading.repeated().isPresent() && repeating.stream().noneMatch(log::isOfSameNode)) {
-      repeating.add(log);
-    }
+    ReadLog log = completion.reading().log();
     reads.computeIfAbsent(log, key -> new ArrayList<>()).add(new Read(invocation, completion));
   }
 
@@ -204,20 +193,7 @@ public final class SetFull {
         stale.stream().map(Stale::value).sorted().toList(),
         worstStale,
         quantiles(stableLatencies),
-        quantiles(lostLatencies),
-        duplicated());
-  }
-
-  private Map<Long, Integer> duplicated() {
-    Map<Long, Integer> duplicated = new TreeMap<>();
-    for (ReadLog log : repeating) {
-      for (int position = 0; position < log.nodeSize(); position++) {
-        if (log.mostTimes(position) > 1) {
-          duplicated.merge(log.valueAt(position), log.mostTimes(position), Math::max);
-        }
-      }
-    }
-    return duplicated;
+        quantiles(lostLatencies));
   }
 
   private static Map<String, Long> quantiles(List<Long> latencies) {

@@ -38,24 +38,6 @@ public final class ReadLog {
     return values.valueAt(position);
   }
 
-  /** The maximum number of times that a single read of the node showed the value at a position. */
-  public int mostTimes(int position) {
-    return values.mostTimes(position);
-  }
-
-  /**
-   * The number of values that the reads of the node have shown, which is also the number of
-   * positions.
-   */
-  public int nodeSize() {
-    return values.size();
-  }
-
-  /** Whether both logs are of the same node. */
-  public boolean isOfSameNode(ReadLog other) {
-    return values == other.values;
-  }
-
   /** The number of missing values. */
   int lacking() {
     return lacking.size();

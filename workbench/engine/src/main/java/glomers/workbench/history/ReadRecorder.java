@@ -1,7 +1,6 @@
 package glomers.workbench.history;
 
 import glomers.workbench.message.LongList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +55,6 @@ public final class ReadRecorder {
   private ReadSnapshot addInAnyOrder(LongList list, int same) {
     BitSet present = new BitSet(values.size());
     present.set(0, same);
-    int[] times = {}; // by position, of values that are shown more than once
     OptionalLong repeated = OptionalLong.empty();
     for (int i = same; i < list.size(); i++) {
       long value = list.getLong(i);
@@ -64,11 +62,8 @@ public final class ReadRecorder {
       position = position < 0 ? values.add(value) : position;
       if (!present.get(position)) {
         present.set(position);
-      } else {
-        repeated = repeated.isPresent() ? repeated : OptionalLong.of(value);
-        times = position < times.length ? times : Arrays.copyOf(times, values.size());
-        times[position] = Math.max(2, times[position] + 1);
-        values.shown(position, times[position]);
+      } else if (repeated.isEmpty()) {
+        repeated = OptionalLong.of(value);
       }
     }
     int end = present.length();

@@ -23,7 +23,6 @@ public final class ValueIndex {
   // Position + 1 of other values, by hash; open addressing.
   private int[] slots = new int[INITIAL_CAPACITY];
   private int others;
-  private int[] mostTimes = {}; // by position; 0 if never more than once
 
   /** The position of a value, from 0; -1 if it is absent. */
   public int positionOf(long value) {
@@ -59,26 +58,12 @@ public final class ValueIndex {
 
   /** The memory that it takes, in bytes. */
   int bytes() {
-    return Long.BYTES * values.length
-        + Integer.BYTES * (small.length + slots.length + mostTimes.length);
+    return Long.BYTES * values.length + Integer.BYTES * (small.length + slots.length);
   }
 
   /** The length of the common prefix of a list and these values. */
   int samePrefix(LongList list) {
     return list.samePrefix(new LongList(values, size));
-  }
-
-  /** Records how many times a read showed the value at a position. */
-  void shown(int position, int times) {
-    if (position >= mostTimes.length) {
-      mostTimes = Arrays.copyOf(mostTimes, Math.max(position + 1, size));
-    }
-    mostTimes[position] = Math.max(mostTimes[position], times);
-  }
-
-  /** The maximum number of times that a single read showed the value at a position. */
-  int mostTimes(int position) {
-    return position < mostTimes.length ? Math.max(1, mostTimes[position]) : 1;
   }
 
   /**

@@ -9,9 +9,7 @@ import glomers.workbench.history.History;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
 import glomers.workbench.history.ReadRecorder;
-import glomers.workbench.history.ReadSnapshot;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
@@ -83,17 +81,6 @@ class SetFullTest {
             tuple("lost", OptionalLong.of(MILLI), OptionalLong.of(0)),
             tuple("never read", OptionalLong.empty(), OptionalLong.empty()),
             tuple("never read", OptionalLong.of(9 * MILLI), OptionalLong.empty()));
-  }
-
-  @Test
-  void a_duplicated_value_has_the_most_times_that_one_read_showed_it() {
-    broadcast(1);
-    broadcast(2);
-    read(List.of(1L, 2L, 2L, 2L));
-    read(List.of(1L, 2L, 2L));
-    history.add(2, Type.INVOKE, Operation.READ, Optional.empty());
-    history.add(2, Type.OK, Operation.READ, Optional.of(ReadSnapshot.of(List.of(2L, 2L))));
-    assertThat(SetFull.check(history.operations()).duplicated()).isEqualTo(Map.of(2L, 3));
   }
 
   private void broadcast(long value) {

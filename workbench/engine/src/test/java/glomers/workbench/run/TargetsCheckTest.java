@@ -92,15 +92,6 @@ class TargetsCheckTest {
 
   private static SetFull.Result workload(Map<String, Long> latencies) {
     return new SetFull.Result(
-        Verdict.VALID,
-        1,
-        1,
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        latencies,
-        Map.of(),
-        Map.of());
+        Verdict.VALID, 1, 1, List.of(), List.of(), List.of(), List.of(), latencies, Map.of());
   }
 }
