@@ -24,6 +24,7 @@ import glomers.part3c.FaultTolerantBroadcast;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.SeedResult;
+import glomers.workbench.run.Seeds;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.run.TargetsResult.Status;
 import glomers.workbench.scenario.Challenge;
@@ -66,7 +67,7 @@ class ExercisesTest {
     for (FaultKind[] faults : new FaultKind[][] {{FaultKind.PARTITION}, FaultKind.values()}) {
       Scenario scenario =
           ScenarioBuilder.of(Challenge.C3C).faults(faults).interval(4).strict().build();
-      assertThat(Simulation.runSeeds(scenario, SEEDS, solution))
+      assertThat(Seeds.run(scenario, SEEDS, solution))
           .extracting(SeedResult::verdict)
           .containsOnly(Verdict.VALID);
     }
@@ -142,9 +143,7 @@ class ExercisesTest {
   private static List<Verdict> verdicts(Supplier<NodeProgram> solution, Fault.Kind... faults) {
     Scenario scenario =
         ScenarioBuilder.of(Challenge.C3C).nemesis(faults).interval(4).strict().build();
-    return Simulation.runSeeds(scenario, 3 * SEEDS, solution).stream()
-        .map(SeedResult::verdict)
-        .toList();
+    return Seeds.run(scenario, 3 * SEEDS, solution).stream().map(SeedResult::verdict).toList();
   }
 
   @Test

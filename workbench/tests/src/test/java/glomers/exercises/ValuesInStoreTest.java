@@ -11,6 +11,7 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.journal.JournalWriter;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.SeedResult;
+import glomers.workbench.run.Seeds;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.CrashKind;
@@ -45,7 +46,7 @@ class ValuesInStoreTest {
   void its_nodes_have_nothing_that_a_crash_could_take() {
     Scenario scenario =
         ScenarioBuilder.of(Challenge.C3B).nemesis(CrashKind.CRASH, CrashKind.BLACKOUT).build();
-    assertThat(Simulation.runSeeds(scenario, 10, ValuesInStore::new))
+    assertThat(Seeds.run(scenario, 10, ValuesInStore::new))
         .extracting(SeedResult::verdict)
         .containsOnly(Verdict.VALID);
   }

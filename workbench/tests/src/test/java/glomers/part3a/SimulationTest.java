@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Seeds;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.FaultKind;
@@ -18,7 +19,7 @@ class SimulationTest {
   @Test
   void a_single_node_passes_its_challenge_with_many_seeds() {
     assertThat(
-            Simulation.runSeeds(
+            Seeds.run(
                 ScenarioBuilder.of(Challenge.C3A).strict().build(),
                 SEEDS,
                 SingleNodeBroadcast::new))

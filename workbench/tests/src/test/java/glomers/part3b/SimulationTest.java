@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Seeds;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.FaultKind;
@@ -20,7 +21,7 @@ class SimulationTest {
   @Test
   void it_passes_on_a_healthy_network_with_many_seeds() {
     assertThat(
-            Simulation.runSeeds(
+            Seeds.run(
                 ScenarioBuilder.of(Challenge.C3B).strict().build(), SEEDS, MultiNodeBroadcast::new))
         .hasSize(SEEDS)
         .filteredOn(result -> result.verdict() != Verdict.VALID)
@@ -42,7 +43,7 @@ class SimulationTest {
   @Test
   void with_each_of_a_hundred_seeds_partitions_touch_messages_and_the_verdict_is_invalid() {
     assertThat(
-            Simulation.runSeeds(
+            Seeds.run(
                 ScenarioBuilder.of(Challenge.C3B).faults(FaultKind.PARTITION).build(),
                 100,
                 MultiNodeBroadcast::new))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Seeds;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.FaultKind;
@@ -65,7 +66,7 @@ class SimulationTest {
   /** Shorter than the challenge, so that the runs are quick. */
   private static void assertSurvives(FaultKind... faults) {
     assertThat(
-            Simulation.runSeeds(
+            Seeds.run(
                 ScenarioBuilder.of(Challenge.C3C)
                     .faults(faults)
                     .seconds(6)

@@ -218,10 +218,6 @@ public final class MessageColumns {
     return isAtLimit() ? OptionalLong.of(maxMessages) : OptionalLong.empty();
   }
 
-  public Path journal() {
-    return journal;
-  }
-
   /** Opens a reader for message bodies, which the caller must close. */
   public Bodies bodies() throws IOException {
     return new Bodies();

@@ -64,7 +64,7 @@ class SweepTest {
   void a_sweep_gives_the_same_results_as_single_runs() {
     ScenarioBuilder scenario =
         ScenarioBuilder.of(Challenge.C3B).topology(Topology.TOTAL).faults(FaultKind.PARTITION);
-    List<SeedResult> sweep = Simulation.runSeeds(scenario.build(), 20, RelayNode::new);
+    List<SeedResult> sweep = Seeds.run(scenario.build(), 20, RelayNode::new);
     for (SeedResult result : sweep) {
       Outcome alone = Simulation.run(scenario.seed(result.seed()).build(), RelayNode::new);
       assertThat(result).isEqualTo(SeedResult.of(alone, result.command()));

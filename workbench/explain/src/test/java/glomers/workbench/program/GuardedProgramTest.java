@@ -12,6 +12,7 @@ import glomers.workbench.game.ExplorationResult;
 import glomers.workbench.guard.TrialStart;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.SeedResult;
+import glomers.workbench.run.Seeds;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.run.TestRuns;
 import glomers.workbench.scenario.Challenge;
@@ -182,7 +183,7 @@ class GuardedProgramTest {
   @Test
   void a_program_that_does_not_end_ends_a_sweep_and_an_exploration() throws Exception {
     Supplier<NodeProgram> program = load("while (value >= 0) { }", "");
-    assertThat(Simulation.runSeeds(SCENARIO, 100, program))
+    assertThat(Seeds.run(SCENARIO, 100, program))
         .singleElement()
         .satisfies(result -> assertThat(result.isHandlerTimeout()).isTrue())
         .extracting(SeedResult::seed)

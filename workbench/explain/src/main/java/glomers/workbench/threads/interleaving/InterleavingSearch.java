@@ -87,8 +87,7 @@ final class InterleavingSearch implements GuardedNode {
   }
 
   /** A run in which the program failed, with the calls that it ran and the failure to report. */
-  record FailingRun(
-      ConcurrentCalls concurrentCalls, ScheduledRun run, InterleavingFailure failure) {}
+  record FailingRun(ScheduledRun run, InterleavingFailure failure) {}
 
   InterleavingSearch(
       RewrittenProgram program,
@@ -160,11 +159,11 @@ final class InterleavingSearch implements GuardedNode {
     for (int first = 0; first < calls; first++) {
       ScheduledRun run = run(frontier.concurrentCalls, ThreadSchedule.of(first), Mode.SEQUENTIAL);
       calls = run.names().size();
-      Optional<FailingRun> blocked = findHang(frontier, run);
+      Optional<FailingRun> blocked = findHang(run);
       if (blocked.isPresent()) {
         // Only concurrent runs record the source lines to show, so rerun the calls concurrently.
         Optional<FailingRun> again =
-            findHang(frontier, run(frontier.concurrentCalls, run.schedule(), Mode.DETAILED));
+            findHang(run(frontier.concurrentCalls, run.schedule(), Mode.DETAILED));
         // Two calls that each hang on their own would look like a deadlock.
         return again.filter(it -> it.failure.locations().size() == 1).or(() -> blocked);
       }
@@ -177,11 +176,11 @@ final class InterleavingSearch implements GuardedNode {
     return Optional.empty();
   }
 
-  private static Optional<FailingRun> findHang(Frontier frontier, ScheduledRun run) {
+  private static Optional<FailingRun> findHang(ScheduledRun run) {
     return run.failures().stream()
         .filter(failure -> failure.kind() == FindingKind.HANDLER_TIMEOUT)
         .findFirst()
-        .map(failure -> new FailingRun(frontier.concurrentCalls, run, failure));
+        .map(failure -> new FailingRun(run, failure));
   }
 
   /** Replays a failed run in detail, and returns the replay if it reproduces the failure. */
@@ -192,9 +191,7 @@ final class InterleavingSearch implements GuardedNode {
     }
     ScheduledRun again = run(frontier.concurrentCalls, run.schedule(), Mode.DETAILED);
     boolean isConfirmed = concurrencyFailure(frontier, again).equals(failure);
-    return failure
-        .filter(any -> isConfirmed)
-        .map(found -> new FailingRun(frontier.concurrentCalls, again, found));
+    return failure.filter(any -> isConfirmed).map(found -> new FailingRun(again, found));
   }
 
   /** Returns the run's first failure that did not occur in the sequential runs. */

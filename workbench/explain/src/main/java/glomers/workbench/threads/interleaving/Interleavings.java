@@ -83,7 +83,6 @@ public final class Interleavings {
     InterleavingTable table =
         new InterleavingTable(failing.run(), failing.failure(), program.sites(), program.source());
     InterleavingFailure failure = failing.failure().withNote(table.unsafePublicationNote());
-    return new Interleaving(
-        failing.concurrentCalls().sharing(), failure, table.lines(), table.locations());
+    return new Interleaving(failure, table.lines(), table.locations());
   }
 }
