@@ -11,7 +11,6 @@ import glomers.workbench.console.StoreDirectory;
 import glomers.workbench.console.StoredRun;
 import glomers.workbench.console.UserException;
 import glomers.workbench.finding.Phrases;
-import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
@@ -96,7 +95,7 @@ record ComparisonRuns(List<Entry> entries, boolean real) {
             Simulation.run(entry.scenario, node, entry.system().args(), operation -> {}, journal);
     try {
       if (!output.wantsPage()) {
-        RetransmissionCounter messages = new RetransmissionCounter(Journal.NONE);
+        RetransmissionCounter messages = new RetransmissionCounter();
         Outcome outcome = run.with(messages);
         return compared(entry, outcome, messages, Optional.empty(), explain(entry, outcome, run));
       }

@@ -3,6 +3,7 @@ package glomers.workbench.console;
 import glomers.workbench.cluster.process.LogFollower;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.NetLog;
+import glomers.workbench.journal.Tee;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -23,7 +24,7 @@ public record LiveLogs(boolean stderr, boolean netSend, boolean netRecv) {
 
   /** A journal that also shows the messages that are wanted. */
   Journal journal(Journal journal) {
-    return netSend || netRecv ? new NetLog(journal, System.err, netSend, netRecv) : journal;
+    return netSend || netRecv ? Tee.of(journal, new NetLog(System.err, netSend, netRecv)) : journal;
   }
 
   /** Shows the nodes' STDERR, if that is wanted. Returns the action that stops showing it. */

@@ -16,8 +16,10 @@ import glomers.workbench.history.History;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
 import glomers.workbench.history.ReadRecorder;
+import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.JournalWriter;
 import glomers.workbench.journal.RetransmissionCounter;
+import glomers.workbench.journal.Tee;
 import glomers.workbench.report.Judgement;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.run.Outcome;
@@ -123,11 +125,11 @@ class NoVerdictWithoutReasonTest {
   void a_test_that_is_not_valid_says_why_in_its_block_in_a_sweep_and_in_a_comparison(Run run)
       throws Exception {
     Path file = directory.resolve("messages.jsonl");
-    RetransmissionCounter retries;
+    RetransmissionCounter retries = new RetransmissionCounter();
     Outcome outcome;
     try (JournalWriter journal = new JournalWriter(file)) {
-      retries = new RetransmissionCounter(journal);
-      outcome = Simulation.run(run.scenario, run.program, List.of(), operation -> {}, retries);
+      Journal both = Tee.of(journal, retries);
+      outcome = Simulation.run(run.scenario, run.program, List.of(), operation -> {}, both);
     }
     boolean storm =
         outcome.findings().stream().anyMatch(found -> found.kind().equals("message-storm"));

@@ -17,17 +17,15 @@ public final class RetransmissionCounter implements Journal {
   /** How many different messages are remembered. */
   private static final int MAX_KEPT = 1_000_000;
 
-  private final Journal journal;
   private final SentMessages messages; // their times are the network's ids, which grow with time
   private final TrafficSeries traffic = new TrafficSeries();
   private long count;
 
-  public RetransmissionCounter(Journal journal) {
-    this(journal, MAX_KEPT);
+  public RetransmissionCounter() {
+    this(MAX_KEPT);
   }
 
-  RetransmissionCounter(Journal journal, int maxKept) {
-    this.journal = journal;
+  RetransmissionCounter(int maxKept) {
     messages = new SentMessages(maxKept);
   }
 
@@ -53,12 +51,11 @@ public final class RetransmissionCounter implements Journal {
   @Override
   public void begin(long now) {
     traffic.begin(now);
-    journal.begin(now);
   }
 
   @Override
   public void sent(long id, Packet packet, long now) {
-    journal.sent(id, packet, now);
+
     if (NodeNames.isClient(packet.src()) || NodeNames.isClient(packet.dest())) {
       traffic.count(TrafficSeries.Kind.CLIENT, now);
     } else if (packet.isReply()) {
@@ -75,14 +72,9 @@ public final class RetransmissionCounter implements Journal {
 
   @Override
   public void add(Entry entry) {
-    journal.add(entry);
+
     if (entry.lostBy().isPresent()) {
       traffic.count(TrafficSeries.Kind.LOST, entry.arrived());
     }
-  }
-
-  @Override
-  public void underWay(long id, Packet packet, long sent) {
-    journal.underWay(id, packet, sent);
   }
 }

@@ -20,7 +20,7 @@ class NetLogTest {
   @Test
   void times_count_from_the_beginning_of_the_operations_and_earlier_messages_are_marked() {
     PrintStream out = new PrintStream(text, true, StandardCharsets.UTF_8);
-    NetLog log = new NetLog(Journal.NONE, out, true, true);
+    NetLog log = new NetLog(out, true, true);
     log.sent(1, packet, millis(5));
     log.begin(millis(300));
     log.add(new Journal.Entry(1, packet, millis(5), millis(300), Optional.empty()));

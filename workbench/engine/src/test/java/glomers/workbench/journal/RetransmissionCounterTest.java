@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RetransmissionCounterTest {
-  private final RetransmissionCounter retries = new RetransmissionCounter(Journal.NONE);
+  private final RetransmissionCounter retries = new RetransmissionCounter();
 
   @Test
   void the_same_body_on_the_same_link_is_a_retransmission_whatever_its_ids() {
@@ -47,7 +47,7 @@ class RetransmissionCounterTest {
 
   @Test
   void with_too_many_different_messages_the_counts_are_marked_incomplete() {
-    RetransmissionCounter bounded = new RetransmissionCounter(Journal.NONE, 2);
+    RetransmissionCounter bounded = new RetransmissionCounter(2);
     for (int round = 0; round < 2; round++) {
       for (String sender : List.of("n0", "n1", "n2")) {
         bounded.sent(0, packet(sender, "n9", "{'type':'x'}"), 0);

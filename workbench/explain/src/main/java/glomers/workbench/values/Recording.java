@@ -62,11 +62,11 @@ public final class Recording {
   public static <E extends Exception> Recording of(Path journal, long maxMessages, Run<E> run)
       throws E, IOException {
     try (JournalWriter writer = new JournalWriter(journal)) {
-      RetransmissionCounter messages =
-          new RetransmissionCounter(
-              maxMessages == Long.MAX_VALUE ? writer : new FirstMessages(writer, maxMessages));
+      Journal kept =
+          maxMessages == Long.MAX_VALUE ? writer : new FirstMessages(writer, maxMessages);
+      RetransmissionCounter messages = new RetransmissionCounter();
       LoggedRun logged = new LoggedRun();
-      return new Recording(run.with(Tee.of(messages, logged)), messages, journal, logged);
+      return new Recording(run.with(Tee.of(kept, messages, logged)), messages, journal, logged);
     }
   }
 
