@@ -2,6 +2,7 @@ package glomers.workbench.bench;
 
 import glomers.common.protocol.Body;
 import glomers.workbench.bench.BenchClient.TimedReply;
+import glomers.workbench.machine.Daemon;
 import glomers.workbench.message.Packet;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -39,9 +40,7 @@ final class LoadGenerator {
     List<byte[]> replies = new ArrayList<>(count);
     Semaphore room = new Semaphore(window);
     long begin = System.nanoTime();
-    Thread writer = new Thread(() -> write(node, requests, batch, room), "broadcasts");
-    writer.setDaemon(true);
-    writer.start();
+    Daemon.start("broadcasts", () -> write(node, requests, batch, room));
     try {
       while (replies.size() < count) {
         replies.add(node.readLine(BROADCAST_OK));

@@ -34,8 +34,9 @@ public final class CallWatchdog {
 
   private static final long LIMIT_MILLIS = MAX_POLLS * POLL_MILLIS;
 
+  // Daemons, because an abandoned simulation must not keep the JVM alive.
   private static final ExecutorService THREADS =
-      Executors.newCachedThreadPool(CallWatchdog::newThread);
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("simulation").factory());
 
   private static final Queue<CallWatchdog> RUNNING = new ConcurrentLinkedQueue<>();
 
@@ -177,11 +178,5 @@ public final class CallWatchdog {
     return cause instanceof RuntimeException exception
         ? exception
         : new IllegalStateException(cause);
-  }
-
-  private static Thread newThread(Runnable task) {
-    Thread thread = new Thread(task, "simulation");
-    thread.setDaemon(true); // an abandoned simulation must not keep the JVM alive
-    return thread;
   }
 }

@@ -10,10 +10,7 @@ public final class Daemon {
   }
 
   public static Thread start(String name, Task task) {
-    Thread thread = new Thread(quietly(task), name);
-    thread.setDaemon(true);
-    thread.start();
-    return thread;
+    return Thread.ofPlatform().daemon().name(name).start(quietly(task));
   }
 
   /**

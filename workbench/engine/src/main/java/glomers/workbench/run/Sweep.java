@@ -43,7 +43,10 @@ public final class Sweep {
       SeedRange seeds, boolean isParallel, LongFunction<T> run, Predicate<T> inOrder)
       throws InterruptedException {
     int processors = isParallel ? Runtime.getRuntime().availableProcessors() : 1;
-    ExecutorService executor = Executors.newFixedThreadPool(processors, Sweep::thread);
+    // Daemons, because a run that hangs must not keep the JVM alive.
+    ExecutorService executor =
+        Executors.newFixedThreadPool(
+            processors, Thread.ofPlatform().daemon().name("sweep").factory());
     try {
       Queue<Future<T>> ahead = new ArrayDeque<>();
       long handedOver = seeds.first();
@@ -69,11 +72,5 @@ public final class Sweep {
     } catch (ExecutionException e) {
       throw new IllegalStateException("the run with seed " + seed + " threw " + e.getCause(), e);
     }
-  }
-
-  private static Thread thread(Runnable task) {
-    Thread thread = new Thread(task, "sweep");
-    thread.setDaemon(true); // a run that hangs must not keep the JVM alive
-    return thread;
   }
 }

@@ -51,13 +51,7 @@ final class RunThreads implements AutoCloseable {
         0,
         TimeUnit.SECONDS,
         new LinkedBlockingQueue<>(),
-        RunThreads::newDaemonThread,
+        Thread.ofPlatform().daemon().name("climb-run").factory(),
         new ThreadPoolExecutor.DiscardPolicy());
-  }
-
-  private static Thread newDaemonThread(Runnable task) {
-    Thread thread = new Thread(task, "climb-run");
-    thread.setDaemon(true);
-    return thread;
   }
 }

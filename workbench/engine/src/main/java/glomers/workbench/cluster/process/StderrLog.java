@@ -1,5 +1,6 @@
 package glomers.workbench.cluster.process;
 
+import glomers.workbench.machine.Daemon;
 import glomers.workbench.text.JvmOptionsFilter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,17 +12,8 @@ import java.util.concurrent.TimeUnit;
  * Maelstrom also uses a pipe. Redirecting STDERR to a file would not work, because shell scripts
  * truncate the file when they open {@code /dev/stderr}. Thread-safe.
  */
-final class StderrLog {
+record StderrLog(Thread thread, StampedLines lines) {
   private static final int BUFFER_BYTES = 1 << 16; // this size matches the capacity of a pipe
-
-  private final Thread thread;
-
-  private final StampedLines lines;
-
-  private StderrLog(Thread thread, StampedLines lines) {
-    this.lines = lines;
-    this.thread = thread;
-  }
 
   /**
    * Starts copying on a daemon thread.
@@ -30,14 +22,7 @@ final class StderrLog {
    */
   static StderrLog start(InputStream stderr, OutputStream log) {
     StampedLines lines = new StampedLines();
-    Thread thread = new Thread(() -> copy(stderr, log, lines), "stderr-log");
-    thread.setDaemon(true);
-    thread.start();
-    return new StderrLog(thread, lines);
-  }
-
-  StampedLines lines() {
-    return lines;
+    return new StderrLog(Daemon.start("stderr-log", () -> copy(stderr, log, lines)), lines);
   }
 
   /** Waits until STDERR has been copied completely. Returns false if the timeout elapses first. */

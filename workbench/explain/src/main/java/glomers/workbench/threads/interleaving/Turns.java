@@ -15,7 +15,8 @@ import java.util.function.BooleanSupplier;
  * another. Only that thread uses the scheduler, so the scheduler needs no locks.
  */
 final class Turns {
-  private static final ExecutorService POOL = Executors.newCachedThreadPool(Turns::newThread);
+  private static final ExecutorService POOL =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("schedule").factory());
 
   /** How often the caller checks whether the running thread is blocked inside the JDK. */
   private static final long POLL_NANOS = 2_000_000;
@@ -279,11 +280,5 @@ final class Turns {
       isOver = true;
       LockSupport.unpark(callerThread);
     }
-  }
-
-  private static Thread newThread(Runnable task) {
-    Thread thread = new Thread(task, "schedule");
-    thread.setDaemon(true);
-    return thread;
   }
 }

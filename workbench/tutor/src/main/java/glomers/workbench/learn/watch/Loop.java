@@ -35,7 +35,8 @@ public final class Loop {
   private final PrintStream out;
   private final BlockingQueue<Character> keys;
   private final List<Character> early = new ArrayList<>(); // pressed during a climb
-  private final ExecutorService climber = Executors.newSingleThreadExecutor(Loop::thread);
+  private final ExecutorService climber =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("climb").factory());
   private volatile Optional<List<StepReport>> last = Optional.empty(); // empty if none was tried
   private volatile String watched = "";
   private Optional<String> notice = Optional.empty();
@@ -274,11 +275,5 @@ public final class Loop {
             + "r rerun, q quit"
             + (immediate ? "" : " (then press Enter)");
     return new Line("keys: ", offered).wrapped();
-  }
-
-  private static Thread thread(Runnable task) {
-    Thread thread = new Thread(task, "climb");
-    thread.setDaemon(true);
-    return thread;
   }
 }
