@@ -23,13 +23,10 @@ import picocli.CommandLine.ParentCommand;
           + " values were lost or stale. For a workbench run, it prints the stored verdict, the explanations and the report's path."
     },
     customSynopsis = "glomers analyze HISTORY [--strict] [--json] [--open]",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers analyze store/latest",
       "  ./glomers analyze ~/maelstrom/store/latest/history.edn --json"
-    },
-    sortOptions = false,
-    mixinStandardHelpOptions = true)
+    })
 final class AnalyzeCommand implements Callable<Integer> {
 
   @ParentCommand private Glomers glomers;

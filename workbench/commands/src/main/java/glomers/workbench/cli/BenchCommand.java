@@ -38,14 +38,11 @@ import picocli.CommandLine.ParentCommand;
       "The exit status is 1 if a program dies, does not reply, or replies incorrectly."
     },
     customSynopsis = "glomers bench [PROGRAM]... [flags] [-- node args]",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers bench --quick",
       "  ./glomers bench 3b my-3b ./my-node",
       "  ./glomers bench --growth"
-    },
-    sortOptions = false,
-    mixinStandardHelpOptions = true)
+    })
 final class BenchCommand implements Callable<Integer> {
   private static final int PROGRAM_FAILED = 1;
 

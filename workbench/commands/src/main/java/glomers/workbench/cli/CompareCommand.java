@@ -35,7 +35,6 @@ import picocli.CommandLine.ParentCommand;
       "The manual page `test` explains which runs decide the exit status."
     },
     customSynopsis = "glomers compare [PROGRAM]... [flags] [-- node args]",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers compare",
       "  ./glomers compare --nemesis loss",
@@ -43,9 +42,7 @@ import picocli.CommandLine.ParentCommand;
       "  ./glomers compare 3c 3c-batch --seeds 100",
       "  ./glomers compare my-3b my-3c",
       "  ./glomers compare ./my-node 3c-batch --challenge 3c"
-    },
-    sortOptions = false,
-    mixinStandardHelpOptions = true)
+    })
 final class CompareCommand implements Callable<Integer> {
   private static final long SEED = 1;
 

@@ -9,9 +9,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "generate-completion",
     description = "Prints a script that enables tab completion in bash or zsh.",
-    footerHeading = "%nExamples:%n",
-    footer = "  eval \"$(./glomers generate-completion)\"",
-    mixinStandardHelpOptions = true)
+    footer = "  eval \"$(./glomers generate-completion)\"")
 final class CompletionCommand implements Runnable {
   @Spec private CommandSpec command;
 

@@ -102,6 +102,7 @@ final class ExhaustiveFlags {
    *
    * @param own the program's own challenge, which {@code --challenge} overrides. Only that flag
    *     limits the nodes and the cuts
+   * @throws IllegalArgumentException with a message for the user, if a limit is out of range
    */
   Exploration exploration(SystemUnderTest system, Optional<String> own, ScenarioFlags flags) {
     Optional<Long> nodes = flags.value(Settings.NODE_COUNT);
@@ -111,17 +112,13 @@ final class ExhaustiveFlags {
     Exploration exploration = Exploration.of(Programs.inProcess(system)).args(system.args());
     exploration.crashes(challenge.equals(Optional.of(Challenge.CRASH)));
     flags.value(Settings.TOPOLOGY).ifPresent(exploration::topology);
-    try {
-      maxMoves.ifPresent(exploration::maxMoves);
-      values.ifPresent(exploration::values);
-      exploration.cuts(cuts.orElse(limits.faults().isEmpty() ? 0 : Rules.MAX_MOVES));
-      timers.ifPresent(exploration::timers);
-      maxStates.ifPresent(exploration::maxStates);
-      int usual = Math.min(limits.nodeCount(), Rules.FREE.nodes());
-      return exploration.nodes(nodes.map(ExhaustiveFlags::clamped).orElse(usual));
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(e.getMessage());
-    }
+    maxMoves.ifPresent(exploration::maxMoves);
+    values.ifPresent(exploration::values);
+    exploration.cuts(cuts.orElse(limits.faults().isEmpty() ? 0 : Rules.MAX_MOVES));
+    timers.ifPresent(exploration::timers);
+    maxStates.ifPresent(exploration::maxStates);
+    int usual = Math.min(limits.nodeCount(), Rules.FREE.nodes());
+    return exploration.nodes(nodes.map(ExhaustiveFlags::clamped).orElse(usual));
   }
 
   /** Returns the given flags that decide the search, as words. */

@@ -217,6 +217,9 @@ public final class Glomers implements Runnable {
   private static CommandLine commandLine(Glomers glomers, List<Class<?>> commands) {
     CommandLine commandLine = new CommandLine(glomers);
     commands.forEach(commandLine::addSubcommand);
+    commandLine.getSubcommands().values().stream()
+        .map(CommandLine::getCommandSpec)
+        .forEach(spec -> spec.mixinStandardHelpOptions(!spec.helpCommand()));
     RefusedFlags.addTo(commandLine);
     commandLine.setOverwrittenOptionsAllowed(true); // as in Maelstrom, the last value counts
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);

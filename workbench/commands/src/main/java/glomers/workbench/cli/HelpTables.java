@@ -25,7 +25,9 @@ final class HelpTables {
   /** Adds headings to a command's help, and the tables that its arguments need. */
   static void show(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
-    spec.usageMessage().descriptionHeading("%n").parameterListHeading("%nArguments:%n");
+    UsageMessageSpec usage = spec.usageMessage().sortOptions(false);
+    usage.descriptionHeading("%n").parameterListHeading("%nArguments:%n");
+    usage.footerHeading(spec.helpCommand() ? "" : "%nExamples:%n");
     command.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, HelpSection::render);
     if (spec.positionalParameters().stream().anyMatch(it -> it.paramLabel().equals("PROGRAM"))) {
       add(command, "ourPrograms", help -> programs());

@@ -57,7 +57,6 @@ import picocli.CommandLine.ParentCommand;
           + " 254 if the arguments are wrong."
     },
     customSynopsis = "glomers learn PROGRAM [flags] [-- node args]",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers learn ../my-3a",
       "  ./glomers learn ../my-3a --once",
@@ -65,9 +64,7 @@ import picocli.CommandLine.ParentCommand;
       "  ./glomers learn ./my-node --challenge 3b",
       "  ./glomers learn ./node --build make --challenge 3a",
       "  ./glomers learn --steps"
-    },
-    sortOptions = false,
-    mixinStandardHelpOptions = true)
+    })
 final class LearnCommand implements Callable<Integer> {
   @ParentCommand private Glomers glomers;
 
@@ -255,11 +252,8 @@ final class LearnCommand implements Callable<Integer> {
   }
 
   private Ladder ladder() {
-    try {
-      return (real || isExecutable() ? Ladder.ofProcesses(top()) : Ladder.to(top())).skipping(skip);
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(e.getMessage());
-    }
+    Ladder whole = real || isExecutable() ? Ladder.ofProcesses(top()) : Ladder.to(top());
+    return UsageException.checking(() -> whole.skipping(skip));
   }
 
   /** What the learner can do when all steps pass. */

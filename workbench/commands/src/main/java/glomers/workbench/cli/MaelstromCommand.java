@@ -33,15 +33,12 @@ import picocli.CommandLine.ParentCommand;
           + " workbench explains the run, and exits with Maelstrom's status."
     },
     customSynopsis = "glomers maelstrom PROGRAM [flags] [-- node args]",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers maelstrom 3c --dry-run",
       "  MAELSTROM=~/maelstrom ./glomers maelstrom 3c",
       "  ./glomers maelstrom my-3c",
       "  ./glomers maelstrom ./my-node --challenge 3b"
-    },
-    sortOptions = false,
-    mixinStandardHelpOptions = true)
+    })
 final class MaelstromCommand implements Callable<Integer> {
   @Mixin private ProgramFlags program;
   @Mixin private OwnProgramFlag own;

@@ -34,9 +34,7 @@ import picocli.CommandLine.Parameters;
       "In a packaged release, this command also opens the page in your browser."
     },
     customSynopsis = "glomers manual [PAGE]",
-    footerHeading = "%nExamples:%n",
-    footer = {"  ./glomers manual", "  ./glomers manual 5", "  ./glomers manual glossary"},
-    mixinStandardHelpOptions = true)
+    footer = {"  ./glomers manual", "  ./glomers manual 5", "  ./glomers manual glossary"})
 final class ManualCommand implements Callable<Integer> {
 
   @Parameters(

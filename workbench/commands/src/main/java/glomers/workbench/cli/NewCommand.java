@@ -32,14 +32,11 @@ import picocli.CommandLine.ParentCommand;
       "glomers new ${bundle:tasks} DIR [--from PROGRAM]",
       "       glomers new --update DIR"
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers new 3a ../my-3a",
       "  ./glomers new 3b ../my-3b --from ../my-3a",
       "  ./glomers new 3c ../my-3c --from 3b"
-    },
-    sortOptions = false,
-    mixinStandardHelpOptions = true)
+    })
 final class NewCommand implements Callable<Integer> {
   @ParentCommand private Glomers glomers;
 

@@ -1,7 +1,6 @@
 package glomers.workbench.cli;
 
 import glomers.workbench.console.PictureRequest;
-import glomers.workbench.console.UsageException;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -21,14 +20,6 @@ final class PictureFlags {
       paramLabel = "N",
       description = "The value to draw (default: a lost or stale value, if there is one).")
   private Optional<Long> value = Optional.empty();
-
-  /** Refuses the flags together with another flag, with which no picture is made. */
-  void refuse(String other) {
-    if (svg.isPresent() || value.isPresent()) {
-      String flag = svg.isPresent() ? "--svg" : "--svg-value";
-      throw new UsageException(flag + " needs a single run, so use --seed, not " + other);
-    }
-  }
 
   PictureRequest request() {
     return new PictureRequest(svg, value);

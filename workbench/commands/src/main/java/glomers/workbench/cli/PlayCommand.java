@@ -28,15 +28,12 @@ import picocli.CommandLine.ParentCommand;
       "If it prints a game, the exit status is 1 if you have won, 2 if the game can't be judged, and otherwise 0."
     },
     customSynopsis = "glomers play [PROGRAM] [flags] [-- node args]",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers play --open",
       "  ./glomers play --puzzle 5",
       "  ./glomers play my-3c --open",
       "  ./glomers play 3b --moves 'give n0; drop n0-n1; end'"
-    },
-    sortOptions = false,
-    mixinStandardHelpOptions = true)
+    })
 final class PlayCommand implements Callable<Integer> {
   @ParentCommand private Glomers glomers;
 
@@ -79,7 +76,8 @@ final class PlayCommand implements Callable<Integer> {
   @Override
   public Integer call() throws UserException {
     check();
-    Optional<List<Move>> parsed = moves.map(PlayCommand::parse);
+    Optional<List<Move>> parsed =
+        moves.map(text -> UsageException.checking(() -> Move.parseAll(text)));
     Optional<Opponent> own =
         word.isPresent() ? Optional.of(opponent(word.get())) : Optional.empty();
     if (parsed.isEmpty() || open) {
@@ -107,29 +105,14 @@ final class PlayCommand implements Callable<Integer> {
     }
   }
 
-  private static List<Move> parse(String moves) {
-    try {
-      return Move.parseAll(moves);
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(e.getMessage());
-    }
-  }
-
   private Opponent opponent(String name) throws UserException {
     NamedProgram program =
         new ProgramWord(name, glomers.directory())
             .find()
             .orElseThrow(() -> new UsageException(ProgramWord.unknownInSimulation(name)));
-    return Opponent.of(program, glomers.nodeArgs(), rules());
-  }
-
-  private Rules rules() {
-    try {
-      return Rules.free(
-          nodes.orElse(Rules.FREE.nodes()),
-          Objects.requireNonNullElse(topology, Rules.FREE.topology()));
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(e.getMessage());
-    }
+    int count = nodes.orElse(Rules.FREE.nodes());
+    Topology chosen = Objects.requireNonNullElse(topology, Rules.FREE.topology());
+    Rules rules = UsageException.checking(() -> Rules.free(count, chosen));
+    return Opponent.of(program, glomers.nodeArgs(), rules);
   }
 }

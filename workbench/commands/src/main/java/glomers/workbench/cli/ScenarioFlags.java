@@ -125,11 +125,7 @@ final class ScenarioFlags {
       refuseCount(names);
     }
     apply(Settings.NODE_COUNT, scenario); // overrides the names
-    try {
-      return scenario.build();
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(e.getMessage());
-    }
+    return UsageException.checking(scenario::build);
   }
 
   /** Refuses a number as the only name, because many wrong programs pass with one node. */

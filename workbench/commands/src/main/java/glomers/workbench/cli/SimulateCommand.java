@@ -50,7 +50,6 @@ import picocli.CommandLine.ParentCommand;
           + " challenge's settings, including the faults. Flags override these settings."
     },
     customSynopsis = "glomers simulate PROGRAM [flags] [-- node args]",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers simulate 3b",
       "  ./glomers simulate 3b --nemesis partition --seed 7 --shrink",
@@ -58,9 +57,7 @@ import picocli.CommandLine.ParentCommand;
       "  ./glomers simulate 3c-origin --exhaustive",
       "  ./glomers simulate my-3a",
       "  ./glomers simulate my-3a --races"
-    },
-    sortOptions = false,
-    mixinStandardHelpOptions = true)
+    })
 final class SimulateCommand implements Callable<Integer> {
   private static final String NO_PROGRAM =
       "specify a program to test: a directory with Java source, or one of our solutions, such as "
@@ -79,7 +76,13 @@ final class SimulateCommand implements Callable<Integer> {
   @Mixin private ScenarioFlags flags;
   @Mixin private ScenarioFileFlag file;
   @Mixin private SweepFlags sweep;
-  @Mixin private ShrinkFlag shrink;
+
+  @HelpSection.In(HelpSection.SEARCH)
+  @Option(
+      names = "--shrink",
+      description = "If the test fails, look for the smallest scenario that fails the same way.")
+  private boolean shrink;
+
   @Mixin private StoreFlags store;
   @Mixin private BriefFlag brief;
   @Mixin private PictureFlags picture;
@@ -123,25 +126,31 @@ final class SimulateCommand implements Callable<Integer> {
     ScenarioArguments arguments = file.arguments(flags);
     Optional<SeedRange> seeds = sweep.seeds(flags);
     if (seeds.isPresent()) {
-      shrink.refuse("--seeds");
-      picture.refuse("--seeds");
+      requireSingleRun("--shrink", shrink);
+      requireSingleRun("--svg", picture.request().svg().isPresent());
+      requireSingleRun("--svg-value", picture.request().value().isPresent());
       brief.refuse("--seeds");
-      if (logStderr) {
-        throw new UsageException("--log-stderr needs a single run, so use --seed, not --seeds");
-      }
+      requireSingleRun("--log-stderr", logStderr);
       return new SeedSweep(node, system, scenario, seeds.get(), arguments, output)
           .run(glomers.stop());
     }
     SingleRun.Options options =
-        new SingleRun.Options(picture.request(), logStderr, brief.isGiven(), shrink.isGiven());
+        new SingleRun.Options(picture.request(), logStderr, brief.isGiven(), shrink);
     return new SingleRun(system, node, output, glomers.stop()).run(scenario, arguments, options);
+  }
+
+  private static void requireSingleRun(String flag, boolean isGiven) {
+    if (isGiven) {
+      throw new UsageException(flag + " needs a single run, so use --seed, not --seeds");
+    }
   }
 
   /** Searches for a win. With {@code --open}, it then serves that game. */
   private int explore(Optional<NamedProgram> named, SystemUnderTest system, Output output)
       throws UserException {
+    Optional<String> challenge = named.flatMap(NamedProgram::challenge);
     Exploration exploration =
-        exhaustive.exploration(system, named.flatMap(NamedProgram::challenge), flags);
+        UsageException.checking(() -> exhaustive.exploration(system, challenge, flags));
     ExplorationResult explored =
         new ExhaustiveRun(system, exploration, exhaustive.words(flags), output).run();
     if (output.opensPage() && named.isPresent() && explored.counterexample().isPresent()) {

@@ -25,16 +25,13 @@ import picocli.CommandLine.ParentCommand;
           + " these settings."
     },
     customSynopsis = "glomers test PROGRAM [flags] [-- node args]",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  ./glomers test 3b",
       "  ./glomers test 3b --nemesis partition --nemesis-interval 4 --seed 7",
       "  ./glomers test 3c-origin --challenge 3d",
       "  ./glomers test my-3c",
       "  ./glomers test ./my-node --challenge 3b"
-    },
-    sortOptions = false,
-    mixinStandardHelpOptions = true)
+    })
 final class TestCommand implements Callable<Integer> {
   private static final int MAX_COUNT = 10_000;
 

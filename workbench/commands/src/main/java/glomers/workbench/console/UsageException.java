@@ -1,5 +1,7 @@
 package glomers.workbench.console;
 
+import java.util.function.Supplier;
+
 /**
  * An error in a command's arguments. The user sees its message, and how to get the command's help.
  */
@@ -8,5 +10,14 @@ public final class UsageException extends RuntimeException {
 
   public UsageException(String message) {
     super(message);
+  }
+
+  /** Runs code that checks the user's arguments, and turns its refusal into this exception. */
+  public static <T> T checking(Supplier<T> code) {
+    try {
+      return code.get();
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(e.getMessage());
+    }
   }
 }
