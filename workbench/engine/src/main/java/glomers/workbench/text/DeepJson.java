@@ -17,17 +17,17 @@ public final class DeepJson {
    * JSON, so the depth limit is higher than {@link #MAX_DEPTH}.
    */
   public static JsonFactoryBuilder ofRecords() {
-    int depth = MAX_DEPTH + 100;
-    return JsonFactory.builder()
-        .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(depth).build())
-        .streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(depth).build());
+    return withDepth(MAX_DEPTH + 100);
   }
 
   /** Returns a factory builder that limits nesting to {@link #MAX_DEPTH}. */
   public static JsonFactoryBuilder factory() {
+    return withDepth(MAX_DEPTH);
+  }
+
+  private static JsonFactoryBuilder withDepth(int depth) {
     return JsonFactory.builder()
-        .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
-        .streamWriteConstraints(
-            StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build());
+        .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(depth).build())
+        .streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(depth).build());
   }
 }

@@ -4,6 +4,7 @@ import glomers.workbench.finding.Phrases;
 import glomers.workbench.game.Position.Result;
 import glomers.workbench.game.Position.Value;
 import glomers.workbench.game.Position.Verdict;
+import glomers.workbench.text.Series;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -258,7 +259,7 @@ record Judge(
     return names(nodes) + " " + (nodes.size() == 1 ? singular : plural);
   }
 
-  static String names(List<String> nodes) {
-    return String.join(", ", nodes).replaceFirst(", (\\w+)$", " and $1");
+  private static String names(List<String> nodes) {
+    return Series.of(nodes, "and");
   }
 }

@@ -11,6 +11,7 @@ import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.NodeClassPath;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.RepeatCommand;
@@ -20,7 +21,6 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.file.MalformedScenarioException;
 import glomers.workbench.scenario.file.ScenarioFile;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -203,16 +203,12 @@ public final class ProjectClimb {
 
   /** The project that a class was compiled in: the nearest with a pom.xml. */
   static JavaProject projectOf(Class<?> program) {
-    try {
-      Path classes = Path.of(program.getProtectionDomain().getCodeSource().getLocation().toURI());
-      return Stream.iterate(classes, path -> path != null, Path::getParent)
-          .filter(path -> Files.isRegularFile(path.resolve("pom.xml")))
-          .findFirst()
-          .map(JavaProject::new)
-          .orElseThrow(
-              () -> new IllegalStateException("no directory above " + classes + " has a pom.xml"));
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException("the location of " + program + " is not a file path", e);
-    }
+    Path classes = NodeClassPath.locationOf(program);
+    return Stream.iterate(classes, path -> path != null, Path::getParent)
+        .filter(path -> Files.isRegularFile(path.resolve("pom.xml")))
+        .findFirst()
+        .map(JavaProject::new)
+        .orElseThrow(
+            () -> new IllegalStateException("no directory above " + classes + " has a pom.xml"));
   }
 }
