@@ -6,6 +6,9 @@ package glomers.workbench.instrumentation;
  * monitors itself, so any mutual exclusion is up to the observer.
  */
 public interface Observer {
+  /** An observer that neither records nor alters anything. */
+  Observer NONE = new Observer() {};
+
   /** Called when a static initializer begins, and again when it returns normally. */
   default void initialize(boolean begins) {}
 
@@ -17,16 +20,16 @@ public interface Observer {
    */
   default void useClass(String type, boolean initializes) {}
 
-  void enter(Object monitor, int site);
+  default void enter(Object monitor, int site) {}
 
-  void exit(Object monitor, int site);
+  default void exit(Object monitor, int site) {}
 
   /**
    * Called before a non-final field is read, unless a class initializes its own field.
    *
    * @param owner the object that holds the field, or the declaring class if the field is static
    */
-  void read(Object owner, int site);
+  default void read(Object owner, int site) {}
 
   /** Called after each reported field read. Returns the value that the program should see. */
   default Object value(Object value, int site) {
@@ -38,7 +41,7 @@ public interface Observer {
    *
    * @param old the field's value before the write
    */
-  void write(Object owner, Object old, int site);
+  default void write(Object owner, Object old, int site) {}
 
   /**
    * Called before a non-null reference is stored in a field, even a final one, so that the observer
@@ -47,7 +50,7 @@ public interface Observer {
   default void name(Object value, int site) {}
 
   /** Called before an array element is read or written. */
-  void element(Object array, int index, int site);
+  default void element(Object array, int index, int site) {}
 
   /**
    * Called before each instrumented call to a library method.
@@ -56,13 +59,17 @@ public interface Observer {
    *     references in this array to change what the method receives
    * @return true to skip the call and use {@link #result} as its return value
    */
-  boolean before(Object[] arguments, int site);
+  default boolean before(Object[] arguments, int site) {
+    return false;
+  }
 
   /** Returns the value to use as the result of a call that {@link #before} chose to skip. */
-  Object result();
+  default Object result() {
+    throw new IllegalStateException("no call was skipped");
+  }
 
   /** Called after a library method returns normally. */
-  void after(Object result, Object[] arguments, int site);
+  default void after(Object result, Object[] arguments, int site) {}
 
   /**
    * Called after a library method throws an exception. By default, that counts as returning null.
@@ -82,5 +89,7 @@ public interface Observer {
   }
 
   /** Returns this observer's registry of views, such as key sets, and their backing objects. */
-  Views views();
+  default Views views() {
+    return new Views();
+  }
 }

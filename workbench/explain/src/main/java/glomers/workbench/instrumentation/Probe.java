@@ -2,70 +2,51 @@ package glomers.workbench.instrumentation;
 
 /**
  * The entry points that a {@linkplain Rewriter rewritten} program calls to report its accesses.
- * Calls are forwarded to the current thread's {@link Observer}, if it has one. Thread-safe.
+ * Calls are forwarded to the current thread's {@link Observer}, which by default ignores them.
+ * Thread-safe.
  */
 public final class Probe {
-  private static final ThreadLocal<Observer> OBSERVER = new ThreadLocal<>();
+  private static final ThreadLocal<Observer> OBSERVER =
+      ThreadLocal.withInitial(() -> Observer.NONE);
 
   private Probe() {}
 
-  /** Sets the current thread's observer, or removes it if {@code observer} is null. */
+  /** Sets the current thread's observer. */
   public static void setObserver(Observer observer) {
-    if (observer == null) {
-      OBSERVER.remove();
-    } else {
-      OBSERVER.set(observer);
-    }
+    OBSERVER.set(observer);
   }
 
   public static void initialize(boolean begins) {
-    Observer observer = OBSERVER.get();
-    if (observer != null) {
-      observer.initialize(begins);
-    }
+    OBSERVER.get().initialize(begins);
   }
 
   public static void useClass(String type, boolean initializes) {
-    Observer observer = OBSERVER.get();
-    if (observer != null) {
-      observer.useClass(type, initializes);
-    }
+    OBSERVER.get().useClass(type, initializes);
   }
 
   public static void enter(Object monitor, int site) {
-    Observer observer = OBSERVER.get();
     if (monitor == null) {
       throw new NullPointerException("the lock of a synchronized block is null");
     }
-    if (observer != null) {
-      observer.enter(monitor, site);
-    }
+    OBSERVER.get().enter(monitor, site);
   }
 
   public static void exit(Object monitor, int site) {
-    Observer observer = OBSERVER.get();
-    if (observer != null) {
-      observer.exit(monitor, site);
-    }
+    OBSERVER.get().exit(monitor, site);
   }
 
   public static void read(Object owner, int site) {
-    Observer observer = OBSERVER.get();
-    if (observer != null && owner != null) {
-      observer.read(owner, site);
+    if (owner != null) {
+      OBSERVER.get().read(owner, site);
     }
   }
 
   public static Object value(Object value, int site) {
-    Observer observer = OBSERVER.get();
-    return observer == null ? value : observer.value(value, site);
+    return OBSERVER.get().value(value, site);
   }
 
   public static void write(Object owner, Object old, int site) {
-    Observer observer = OBSERVER.get();
-    if (observer != null) {
-      observer.write(owner, old, site);
-    }
+    OBSERVER.get().write(owner, old, site);
   }
 
   /**
@@ -76,22 +57,19 @@ public final class Probe {
   }
 
   public static void name(Object value, int site) {
-    Observer observer = OBSERVER.get();
-    if (observer != null && value != null) {
-      observer.name(value, site);
+    if (value != null) {
+      OBSERVER.get().name(value, site);
     }
   }
 
   public static void element(Object array, int index, int site) {
-    Observer observer = OBSERVER.get();
-    if (observer != null && array != null) {
-      observer.element(array, index, site);
+    if (array != null) {
+      OBSERVER.get().element(array, index, site);
     }
   }
 
   public static boolean before(Object[] arguments, int site) {
-    Observer observer = OBSERVER.get();
-    return observer != null && observer.before(arguments, site);
+    return OBSERVER.get().before(arguments, site);
   }
 
   public static Object result() {
@@ -99,39 +77,26 @@ public final class Probe {
   }
 
   public static void after(Object result, Object[] arguments, int site) {
-    Observer observer = OBSERVER.get();
-    if (observer != null) {
-      observer.after(result, arguments, site);
-    }
+    OBSERVER.get().after(result, arguments, site);
   }
 
   public static void failed(Object[] arguments, int site) {
-    Observer observer = OBSERVER.get();
-    if (observer != null) {
-      observer.failed(arguments, site);
-    }
+    OBSERVER.get().failed(arguments, site);
   }
 
   public static void copy(Object from, int site) {
-    Observer observer = OBSERVER.get();
-    if (observer != null && from != null) {
-      observer.copy(from, site);
+    if (from != null) {
+      OBSERVER.get().copy(from, site);
     }
   }
 
   /** Reports the {@code accessOrder} argument of a {@code LinkedHashMap} about to be created. */
   public static void order(boolean accessOrder) {
-    Observer observer = OBSERVER.get();
-    if (observer != null) {
-      observer.views().setNextMapOrder(accessOrder);
-    }
+    OBSERVER.get().views().setNextMapOrder(accessOrder);
   }
 
   /** Reports a new {@code LinkedHashMap}. Must follow the {@link #order} call for that map. */
   public static void made(Object map) {
-    Observer observer = OBSERVER.get();
-    if (observer != null) {
-      observer.views().mapCreated(map);
-    }
+    OBSERVER.get().views().mapCreated(map);
   }
 }

@@ -9,6 +9,7 @@ import glomers.workbench.cluster.NodeObserver;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.guard.ProgramGuard;
+import glomers.workbench.instrumentation.Observer;
 import glomers.workbench.instrumentation.Probe;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
@@ -214,7 +215,7 @@ final class Replay implements NodeObserver {
   }
 
   private static void stopObserving() {
-    Probe.setObserver(null);
+    Probe.setObserver(Observer.NONE);
     CURRENT.remove();
   }
 

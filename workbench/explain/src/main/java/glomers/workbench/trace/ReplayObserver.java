@@ -2,7 +2,6 @@ package glomers.workbench.trace;
 
 import glomers.common.node.NodeProgram;
 import glomers.workbench.instrumentation.Observer;
-import glomers.workbench.instrumentation.Views;
 import glomers.workbench.trace.FlowProbes.Method;
 import glomers.workbench.trace.FlowProbes.ProbePoint;
 
@@ -65,44 +64,13 @@ interface ReplayObserver extends Observer {
   /** Called after an {@code instanceof}, with its operand and its result. */
   default void onInstanceOf(Object tested, boolean isInstance) {}
 
-  /** Does nothing: a replay is single-threaded, so it needs no locking. */
-  @Override
-  default void enter(Object monitor, int site) {}
-
-  @Override
-  default void exit(Object monitor, int site) {}
-
   @Override
   default void read(Object owner, int site) {
     flushPendingWrite();
   }
 
   @Override
-  default Object result() {
-    throw new IllegalStateException("no call was skipped");
-  }
-
-  @Override
-  default void after(Object result, Object[] arguments, int site) {}
-
-  @Override
   default void copy(Object from, int site) {
     flushPendingWrite();
   }
-
-  @Override
-  default Views views() {
-    return new Views();
-  }
-
-  @Override
-  default boolean before(Object[] arguments, int site) {
-    return false;
-  }
-
-  @Override
-  default void write(Object owner, Object old, int site) {}
-
-  @Override
-  default void element(Object array, int index, int site) {}
 }

@@ -100,7 +100,7 @@ final class ControlledThread implements Observer {
       code.run();
       scheduler.checkLocksReleased(this);
     } finally {
-      Probe.setObserver(null);
+      Probe.setObserver(Observer.NONE);
     }
   }
 

@@ -3,6 +3,7 @@ package glomers.workbench.threads.interleaving;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.guard.GuardedNode;
 import glomers.workbench.guard.ProgramGuard;
+import glomers.workbench.instrumentation.Observer;
 import glomers.workbench.instrumentation.Probe;
 import glomers.workbench.instrumentation.RewrittenProgram;
 import java.util.ArrayList;
@@ -314,7 +315,7 @@ final class InterleavingSearch implements GuardedNode {
           scheduler.isStopped() ? 0 : timers);
     } finally {
       accessCount += scheduler.points().accessCount();
-      Probe.setObserver(null);
+      Probe.setObserver(Observer.NONE);
     }
   }
 }

@@ -1,6 +1,7 @@
 package glomers.workbench.threads.races;
 
 import glomers.workbench.guard.ProgramGuard;
+import glomers.workbench.instrumentation.Observer;
 import glomers.workbench.instrumentation.Probe;
 import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.program.SourceLines;
@@ -31,7 +32,7 @@ public final class Races {
             Optional<String> problem = run.run();
             return new Report(races(recorder, program.source()), problem, run.thrown, false);
           } finally {
-            Probe.setObserver(null);
+            Probe.setObserver(Observer.NONE);
           }
         },
         overrun -> new Report(List.of(), Optional.of(overrun.text()), Optional.empty(), true));

@@ -5,6 +5,7 @@ import glomers.common.protocol.Message;
 import glomers.workbench.cluster.SmallCluster;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.guard.StandardStreams;
+import glomers.workbench.instrumentation.Observer;
 import glomers.workbench.instrumentation.Probe;
 import glomers.workbench.instrumentation.Site;
 import glomers.workbench.program.LoadedProgram;
@@ -43,7 +44,7 @@ final class SequentialRun implements SmallCluster.Surroundings {
         cluster.advance(100);
       }
     } finally {
-      Probe.setObserver(null);
+      Probe.setObserver(Observer.NONE);
     }
     return sent;
   }
