@@ -11,6 +11,7 @@ import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Schedule;
 import glomers.workbench.shrink.Shrinker.Shrunk;
 import glomers.workbench.text.Line;
+import glomers.workbench.values.ClientCall;
 import glomers.workbench.values.Explanation;
 import glomers.workbench.values.FinalReads;
 import java.util.ArrayList;
@@ -18,7 +19,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Describes a small run in a few lines: its events, and what the nodes show at its end. */
 public final class FailureNarrative {
@@ -158,25 +158,17 @@ public final class FailureNarrative {
 
   /** The operations and their results, without the final reads. */
   private List<Event> operations() {
-    Map<Integer, Operation> pending = new TreeMap<>(); // by process
-    Map<Long, Event> events = new TreeMap<>(); // by index of invocation
-    long asked = outcome.scenario().schedule().invocations().size();
-    for (Operation operation : outcome.history()) {
-      if (operation.byClient() && operation.type() == Type.INVOKE && events.size() < asked) {
-        pending.put(operation.process(), operation);
-        events.put(operation.index(), new Event(operation.time(), asked(operation)));
-      } else if (operation.byClient() && pending.containsKey(operation.process())) {
-        Operation begun = pending.remove(operation.process());
-        String text = asked(begun) + answered(begun, operation);
-        events.put(begun.index(), new Event(begun.time(), text));
-      }
-    }
-    return List.copyOf(events.values());
+    return ClientCall.in(outcome.history(), outcome.scenario()::nodeOf).stream()
+        .limit(outcome.scenario().schedule().invocations().size())
+        .map(call -> new Event(call.begin().time(), describe(call)))
+        .toList();
   }
 
-  private String asked(Operation operation) {
-    String what = operation.isBroadcast() ? "broadcast " + operation.broadcastValue() : "read";
-    return nodeOf(operation) + " is asked to " + what;
+  private String describe(ClientCall call) {
+    Operation begun = call.begin();
+    String what = begun.isBroadcast() ? "broadcast " + begun.broadcastValue() : "read";
+    String answer = call.end().map(end -> answered(begun, end)).orElse("");
+    return call.node() + " is asked to " + what + answer;
   }
 
   private String answered(Operation begun, Operation end) {
@@ -213,10 +205,6 @@ public final class FailureNarrative {
         + end.shown(alike.get(0))
             .map(shown -> verb + shown)
             .orElseGet(() -> " " + end.failure(alike));
-  }
-
-  private String nodeOf(Operation operation) {
-    return outcome.scenario().nodeOf(operation.process());
   }
 
   private void event(Event event) {

@@ -2,7 +2,6 @@ package glomers.workbench.values;
 
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
-import glomers.workbench.history.Operation.Type;
 import glomers.workbench.history.ReadSnapshot;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,8 +17,8 @@ final class Calls {
   private final Map<String, List<ClientCall>> reads = new LinkedHashMap<>(); // by node
   private final Map<Long, List<ClientCall>> broadcasts = new LinkedHashMap<>(); // by value
 
-  private Calls(List<ClientCall> all, Failures failures) {
-    this.all = all;
+  Calls(Collection<Operation> history, Failures failures) {
+    this.all = ClientCall.in(history, failures.nodeOf());
     this.failures = failures;
     for (ClientCall call : all) {
       if (call.begin().isBroadcast()) {
@@ -28,24 +27,6 @@ final class Calls {
         reads.computeIfAbsent(call.node(), node -> new ArrayList<>()).add(call);
       }
     }
-  }
-
-  static Calls of(Collection<Operation> history, Failures failures) {
-    List<ClientCall> calls = new ArrayList<>();
-    Map<Integer, Integer> pending = new LinkedHashMap<>(); // process to its index in the list
-    for (Operation operation : history) {
-      if (operation.byClient() && operation.type() == Type.INVOKE) {
-        pending.put(operation.process(), calls.size());
-        calls.add(
-            new ClientCall(
-                failures.nodeOf().apply(operation.process()), operation, Optional.empty()));
-      } else if (operation.byClient() && pending.containsKey(operation.process())) {
-        int place = pending.remove(operation.process());
-        ClientCall begun = calls.get(place);
-        calls.set(place, new ClientCall(begun.node(), begun.begin(), Optional.of(operation)));
-      }
-    }
-    return new Calls(List.copyOf(calls), failures);
   }
 
   List<ClientCall> all() {

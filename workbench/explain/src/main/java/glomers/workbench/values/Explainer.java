@@ -34,7 +34,7 @@ public final class Explainer {
     this.lateValues = lateValues;
     this.outcome = outcome;
     this.calls = calls;
-    end = FinalReads.of(outcome, calls);
+    end = new FinalReads(outcome, calls);
   }
 
   /**
@@ -82,7 +82,7 @@ public final class Explainer {
    */
   public static List<Explanation> explain(Collection<Operation> history, SetFull.Result workload) {
     Calls calls =
-        Calls.of(
+        new Calls(
             history, Failures.withoutCrashes(process -> "the node of client process " + process));
     return workload.lost().stream().limit(MOST).map(value -> Seen.ofHistory(value, calls)).toList();
   }

@@ -20,7 +20,7 @@ public final class FinalReads {
   private final List<String> unread = new ArrayList<>();
   private final Outcome outcome;
 
-  private FinalReads(Outcome outcome, Calls calls) {
+  FinalReads(Outcome outcome, Calls calls) {
     this.outcome = outcome;
     Map<String, ClientCall> found = new LinkedHashMap<>();
     calls.all().stream()
@@ -42,11 +42,7 @@ public final class FinalReads {
 
   /** The final reads of a test; a test that ended early has none. */
   public static FinalReads of(Outcome outcome) {
-    return of(outcome, Calls.of(outcome.history(), outcome.failures()));
-  }
-
-  static FinalReads of(Outcome outcome, Calls calls) {
-    return new FinalReads(outcome, calls);
+    return new FinalReads(outcome, new Calls(outcome.history(), outcome.failures()));
   }
 
   /** The nodes that were read, in order; a node without a client is not among them. */

@@ -75,7 +75,7 @@ public record TracedRun(
     if (starts * outcome.workload().attempts() > MAX_POSSESSIONS) {
       return Optional.empty();
     }
-    Calls calls = Calls.of(outcome.history(), outcome.failures());
+    Calls calls = new Calls(outcome.history(), outcome.failures());
     HandlingTimes handling = new HandlingTimes(calls, outcome.injectedFaults());
     MessageColumns messages =
         new MessageColumns(journal, new LinkedHashSet<>(nodes), most, handling, room);
@@ -83,7 +83,7 @@ public record TracedRun(
     Possession possession = new Possession(nodes, calls, crashes, handling, mayShare);
     Carriers.find(messages, possession);
     return Optional.of(
-        new TracedRun(nodes, calls, messages, possession, crashes, FinalReads.of(outcome, calls)));
+        new TracedRun(nodes, calls, messages, possession, crashes, new FinalReads(outcome, calls)));
   }
 
   /**
