@@ -3,7 +3,6 @@ package glomers.workbench.analyze;
 import glomers.workbench.analyze.maelstrom.Partitions;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
-import glomers.workbench.journal.Column;
 import glomers.workbench.page.HtmlPage;
 import glomers.workbench.page.Opening;
 import glomers.workbench.page.RunData;
@@ -52,10 +51,8 @@ public final class HistoryPage {
     List<Map<String, Object>> faults = RunData.faults(Partitions.of(history, List.of()), List.of());
     faults.forEach(fault -> fault.remove("affected")); // only the messages show that
     data.put("faults", faults);
-    data.put(
-        "operations",
-        RunData.operations(
-            history, process -> (int) Column.NONE, Failures.withoutCrashes(process -> "")));
+    Failures failures = Failures.withoutCrashes(process -> "");
+    data.put("operations", RunData.operations(history, List.of(), failures));
     data.put("values", ValueColumns.of(history, Optional.empty(), List.of()));
     HtmlPage.write(file, title, "report.js", data);
   }

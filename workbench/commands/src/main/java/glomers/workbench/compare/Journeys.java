@@ -6,7 +6,6 @@ import glomers.workbench.page.RunData;
 import glomers.workbench.page.ShownMessages;
 import glomers.workbench.page.ValueColumns;
 import glomers.workbench.run.Outcome;
-import glomers.workbench.scenario.Scenario;
 import glomers.workbench.values.TracedRun;
 import glomers.workbench.values.ValueSpread;
 import java.io.IOException;
@@ -101,21 +100,12 @@ final class Journeys {
   private static Map<String, Object> journey(Traced traced, List<ValueFate> fates, Set<Long> chosen)
       throws IOException {
     Outcome outcome = traced.run.row().outcome();
-    Scenario scenario = outcome.scenario();
     boolean isWhole = traced.followed == Long.MAX_VALUE;
-    List<String> nodes = scenario.nodeIds();
-    Map<String, Object> map = new LinkedHashMap<>();
-    map.put("nodes", nodes);
-    map.put("workloadEnd", RunData.micros(scenario.timeLimitNanos()));
-    map.put("faults", RunData.faults(outcome.injectedFaults(), outcome.scenario().nodeIds()));
-    map.put(
-        "operations",
-        RunData.operations(
-            outcome.history().size() <= MAX_WHOLE_HISTORY
-                ? outcome.history()
-                : operations(traced.messages, chosen),
-            process -> nodes.indexOf(scenario.nodeOf(process)),
-            outcome.failures()));
+    List<String> nodes = outcome.scenario().nodeIds();
+    boolean isShort = outcome.history().size() <= MAX_WHOLE_HISTORY;
+    Map<String, Object> map =
+        RunData.timeline(
+            outcome, isShort ? outcome.history() : operations(traced.messages, chosen));
     map.put("values", ValueColumns.of(fates, fates.size(), Optional.of(traced.messages), nodes));
     map.put(
         "messages",

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
 
 /**
  * The parts of a page's data, as maps. Times are microseconds since the operations began. In a
@@ -67,12 +66,27 @@ public final class RunData {
   }
 
   /**
+   * The nodes, faults and operations of a run, as {@code run.js} describes them.
+   *
+   * @param history the operations to show
+   */
+  public static Map<String, Object> timeline(Outcome outcome, Collection<Operation> history) {
+    List<String> nodes = outcome.scenario().nodeIds();
+    Map<String, Object> map = new LinkedHashMap<>();
+    map.put("nodes", nodes);
+    map.put("workloadEnd", micros(outcome.scenario().timeLimitNanos()));
+    map.put("faults", faults(outcome.injectedFaults(), nodes));
+    map.put("operations", operations(history, nodes, outcome.failures()));
+    return map;
+  }
+
+  /**
    * The operations as columns, in the order of their invocations.
    *
-   * @param nodeOf the index of the node that a process sends requests to
+   * @param nodes empty if the nodes are unknown
    */
   public static Map<String, Object> operations(
-      Collection<Operation> history, IntFunction<Integer> nodeOf, Failures failures) {
+      Collection<Operation> history, List<String> nodes, Failures failures) {
     List<String> outcomes = new ArrayList<>(List.of("ok"));
     Column node = new Column();
     Column read = new Column();
@@ -93,7 +107,7 @@ public final class RunData {
         if (took.size() < MAX_OPERATIONS) {
           pending.put(operation.process(), took.size());
           invocations.add(operation);
-          node.add(nodeOf.apply(operation.process()));
+          node.add(nodes.indexOf(failures.nodeOf().apply(operation.process())));
           read.add(operation.isBroadcast() ? 0 : 1);
           value.add(operation.isBroadcast() ? operation.broadcastValue() : Column.NONE);
           begin.add(micros(operation.time()));

@@ -3,7 +3,6 @@ package glomers.workbench.page;
 import glomers.workbench.report.Judgement;
 import glomers.workbench.report.ResultRows;
 import glomers.workbench.run.Outcome;
-import glomers.workbench.scenario.Scenario;
 import glomers.workbench.values.Recording;
 import glomers.workbench.values.TracedRun;
 import java.io.IOException;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /** The page of one run: {@code report.html} in its directory of the store. */
 public final class RunPage {
@@ -54,8 +52,7 @@ public final class RunPage {
       throws IOException {
     Outcome outcome = recording.outcome();
     Optional<TracedRun> run = recording.traced();
-    Scenario scenario = outcome.scenario();
-    List<String> nodes = scenario.nodeIds();
+    List<String> nodes = outcome.scenario().nodeIds();
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("format", FORMAT);
     data.put("title", title);
@@ -69,15 +66,7 @@ public final class RunPage {
     data.put("aborted", !outcome.completed());
     data.put("links", links);
     data.put("results", results);
-    data.put("nodes", nodes);
-    data.put("workloadEnd", TimeUnit.NANOSECONDS.toMicros(scenario.timeLimitNanos()));
-    data.put("faults", RunData.faults(outcome.injectedFaults(), nodes));
-    data.put(
-        "operations",
-        RunData.operations(
-            outcome.history(),
-            process -> nodes.indexOf(scenario.nodeOf(process)),
-            outcome.failures()));
+    data.putAll(RunData.timeline(outcome, outcome.history()));
     data.put("values", ValueColumns.of(outcome.history(), run, nodes));
     data.put("traffic", RunData.traffic(recording.messages()));
     recording.stderr().ifPresent(stderr -> data.put("stderr", stderr));
