@@ -160,14 +160,7 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
       RunPage.write(directory.report(), data);
     } else {
       String title = "the history " + lastingName();
-      HistoryPage.write(
-          directory.report(),
-          title,
-          opening,
-          run.explanations(),
-          run.history(),
-          rows(run),
-          results);
+      HistoryPage.write(directory.report(), title, opening, run, rows(run), results);
     }
   }
 

@@ -9,7 +9,6 @@ import glomers.workbench.page.RunData;
 import glomers.workbench.page.RunPage;
 import glomers.workbench.page.ValueColumns;
 import glomers.workbench.report.Row;
-import glomers.workbench.values.Explanation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -21,7 +20,7 @@ import java.util.Optional;
  * The page of a history alone, such as one of a real Maelstrom: without messages, and without the
  * names of the nodes.
  */
-public final class HistoryPage {
+final class HistoryPage {
   private HistoryPage() {}
 
   /**
@@ -30,21 +29,21 @@ public final class HistoryPage {
    * @param title where the history comes from
    * @param results the results map
    */
-  public static void write(
+  static void write(
       Path file,
       String title,
       Opening opening,
-      List<Explanation> explanations,
-      List<Operation> history,
+      AnalyzedRun run,
       List<Row> rows,
       Map<String, Object> results)
       throws IOException {
+    List<Operation> history = run.history();
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("format", RunPage.FORMAT);
     data.put("title", title);
     data.put("opening", opening);
     data.put("lines", rows);
-    data.put("stories", RunData.stories(explanations));
+    data.put("stories", RunData.stories(run.explanations()));
     data.put("results", results);
     data.put("nodes", List.of());
     data.put("workloadEnd", 0);

@@ -17,6 +17,7 @@ import glomers.workbench.scenario.SeedRange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -45,7 +46,7 @@ public record SeedSweep(
             result -> {
               summary.add(result);
               if (output.json()) {
-                System.out.println(SweepSummary.json(result));
+                System.out.println(SweepSummary.json(result, Map.of()));
               }
               return List.of(result);
             });

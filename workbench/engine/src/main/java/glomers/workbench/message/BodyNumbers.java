@@ -17,8 +17,11 @@ import tools.jackson.core.JsonToken;
  * {@code *} in the path.
  *
  * <p>Not thread-safe.
+ *
+ * @param parser the parser of the message
+ * @param nodes the names of the nodes
  */
-public final class BodyNumbers {
+public record BodyNumbers(JsonParser parser, Set<String> nodes, Visitor visitor) {
   /** Names of fields that are assumed not to hold values; in lower case, without - and _. */
   private static final Set<String> NO_VALUES =
       Set.of(
@@ -69,20 +72,6 @@ public final class BodyNumbers {
    * long.
    */
   private static final int LONGEST_NUMBER = 18;
-
-  private final JsonParser parser;
-  private final Set<String> nodes;
-  private final Visitor visitor;
-
-  /**
-   * @param parser the parser of the message
-   * @param nodes the names of the nodes
-   */
-  public BodyNumbers(JsonParser parser, Set<String> nodes, Visitor visitor) {
-    this.parser = parser;
-    this.nodes = nodes;
-    this.visitor = visitor;
-  }
 
   /** Receives the integers. */
   @FunctionalInterface

@@ -145,12 +145,11 @@ public final class SweepSummary {
     return ", in " + Phrases.count(count, "valid run");
   }
 
-  /** One run as a JSON object on one line, without the newline. */
-  public static String json(SeedResult result) {
-    return json(result, Map.of());
-  }
-
-  /** The same with further keys. */
+  /**
+   * One run as a JSON object on one line, without the newline.
+   *
+   * @param more further keys
+   */
   public static String json(SeedResult result, Map<String, Object> more) {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("seed", result.seed());

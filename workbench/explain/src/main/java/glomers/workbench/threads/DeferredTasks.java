@@ -30,33 +30,15 @@ final class DeferredTasks {
   @SuppressWarnings("unchecked") // each wrapper passes its arguments on unchanged
   static Object wrap(Hooks hooks, Object task, String type) {
     if (type.equals(Runnable.class.getName()) && task instanceof Runnable callback) {
-      return (Runnable)
-          () ->
-              call(
-                  hooks,
-                  () -> {
-                    callback.run();
-                    return null;
-                  });
+      return (Runnable) () -> run(hooks, callback);
     } else if (type.equals(Consumer.class.getName()) && task instanceof Consumer<?> callback) {
       return (Consumer<Object>)
-          value ->
-              call(
-                  hooks,
-                  () -> {
-                    ((Consumer<Object>) callback).accept(value);
-                    return null;
-                  });
+          value -> run(hooks, () -> ((Consumer<Object>) callback).accept(value));
     } else if (type.equals(BiConsumer.class.getName())
         && task instanceof BiConsumer<?, ?> callback) {
       return (BiConsumer<Object, Object>)
           (value, error) ->
-              call(
-                  hooks,
-                  () -> {
-                    ((BiConsumer<Object, Object>) callback).accept(value, error);
-                    return null;
-                  });
+              run(hooks, () -> ((BiConsumer<Object, Object>) callback).accept(value, error));
     } else if (type.equals(Function.class.getName()) && task instanceof Function<?, ?> callback) {
       return (Function<Object, Object>)
           value -> call(hooks, () -> ((Function<Object, Object>) callback).apply(value));
@@ -68,6 +50,15 @@ final class DeferredTasks {
                   hooks, () -> ((BiFunction<Object, Object, Object>) callback).apply(value, error));
     }
     return task;
+  }
+
+  private static void run(Hooks hooks, Runnable task) {
+    hooks.begin();
+    try {
+      task.run();
+    } finally {
+      hooks.end(null);
+    }
   }
 
   private static Object call(Hooks hooks, Supplier<Object> task) {

@@ -7,18 +7,12 @@ import java.util.Arrays;
  * happen before the event that the clock describes. Not thread-safe.
  */
 public final class VectorClock {
-  private int[] times;
-
-  public VectorClock() {
-    this(new int[0]);
-  }
-
-  private VectorClock(int[] times) {
-    this.times = times;
-  }
+  private int[] times = {};
 
   VectorClock copy() {
-    return new VectorClock(times.clone());
+    VectorClock copy = new VectorClock();
+    copy.times = times.clone();
+    return copy;
   }
 
   int time(int thread) {

@@ -7,6 +7,7 @@ import glomers.workbench.message.Packet;
 import glomers.workbench.program.SourceWords;
 import glomers.workbench.program.SourceWords.Operand;
 import glomers.workbench.text.Printable;
+import glomers.workbench.text.Series;
 import glomers.workbench.trace.EffectRecorder.Execution;
 import glomers.workbench.trace.FlowProbes.Method;
 import glomers.workbench.trace.FlowProbes.ProbePoint;
@@ -154,16 +155,14 @@ public final class Descriptions {
   /** Returns the sentence that tells the user how altering an effect avoided the loss. */
   static String describeExperiment(Effect changed, boolean isPermanent, LostValue loss) {
     String kind = changed.event().kind().name().toLowerCase(Locale.ROOT);
-    int last = loss.nodes().size() - 1;
-    String others = last == 0 ? "" : String.join(", ", loss.nodes().subList(0, last)) + " and ";
     return "If this %s %s, %s %s value %s."
         .formatted(
             changed.action() instanceof Action.Condition
                 ? "condition is reversed"
                 : "line is skipped",
             isPermanent ? "here and on every later " + kind : "just this once",
-            others + loss.nodes().get(last),
-            last == 0 ? "gets" : "get",
+            Series.of(loss.nodes(), "and"),
+            loss.nodes().size() == 1 ? "gets" : "get",
             loss.value());
   }
 

@@ -17,22 +17,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Explains how nodes lost a value by crashing and restarting without it. Not thread-safe. */
-final class CrashLosses {
+record CrashLosses(Question question, Calls calls, Dissemination dissemination, Crashes crashes) {
   private static final int MAX_LINES = 5;
 
   private static final int MAX_CHARS = 40;
-
-  private final Question question;
-  private final Calls calls;
-  private final Dissemination dissemination;
-  private final Crashes crashes;
-
-  CrashLosses(Question question, Calls calls, Dissemination dissemination, Crashes crashes) {
-    this.question = question;
-    this.calls = calls;
-    this.dissemination = dissemination;
-    this.crashes = crashes;
-  }
 
   /**
    * Describes the crashes that erased the value, and whether the value was resent afterwards.

@@ -36,14 +36,7 @@ public final class Climb {
   /** Follows a climb. Called on the thread that climbs. */
   public interface Listener {
     /** Ignores everything. */
-    Listener NONE =
-        new Listener() {
-          @Override
-          public void begins(Step step) {}
-
-          @Override
-          public void ended(StepReport report) {}
-        };
+    Listener NONE = new Listener() {};
 
     /**
      * The run that failed in the climb before was the first of this one.
@@ -53,10 +46,10 @@ public final class Climb {
     default void repeated(boolean fails) {}
 
     /** A step begins. */
-    void begins(Step step);
+    default void begins(Step step) {}
 
     /** A step has ended. */
-    void ended(StepReport report) throws IOException;
+    default void ended(StepReport report) throws IOException {}
   }
 
   /**

@@ -40,18 +40,12 @@ final class InterleavingJudge {
   private final Scheduler scheduler;
   private final Set<InterleavingFailure> failures = new LinkedHashSet<>();
 
-  private InterleavingJudge(Clients clients, Scheduler scheduler) {
+  InterleavingJudge(Clients clients, Scheduler scheduler) {
     this.clients = clients;
     this.scheduler = scheduler;
   }
 
-  static Set<InterleavingFailure> finishAndJudge(Clients clients, Scheduler scheduler) {
-    InterleavingJudge judge = new InterleavingJudge(clients, scheduler);
-    judge.finish();
-    return judge.failures;
-  }
-
-  private void finish() {
+  Set<InterleavingFailure> finishAndJudge() {
     if (scheduler.failures().isEmpty() && !scheduler.isStopped()) {
       clients.cluster().advance(SETTLE_MILLIS);
       checkUnanswered(); // the final reads could unblock a stuck request, so check before them
@@ -63,7 +57,7 @@ final class InterleavingJudge {
     }
     failures.addAll(scheduler.failures());
     if (scheduler.isStopped()) {
-      return;
+      return failures;
     }
     Set<Long> sent =
         clients.requests().values().stream()
@@ -76,6 +70,7 @@ final class InterleavingJudge {
         .filter(thrown -> thrown.message().isEmpty())
         .map(it -> new InterleavingFailure(FindingKind.EXCEPTION, it.words(), it.locations(), ""))
         .forEach(failures::add);
+    return failures;
   }
 
   private void checkUnanswered() {

@@ -292,7 +292,7 @@ final class InterleavingSearch implements GuardedNode {
       if (!calls.isEmpty() && mode != Mode.PROLONGED) {
         failures =
             switch (fault) {
-              case NONE -> InterleavingJudge.finishAndJudge(clients, scheduler);
+              case NONE -> new InterleavingJudge(clients, scheduler).finishAndJudge();
               case DROPS -> RetryJudge.finishAndJudge(clients);
               case CRASH -> CrashJudge.finishAndJudge(clients, startFromDisk);
             };

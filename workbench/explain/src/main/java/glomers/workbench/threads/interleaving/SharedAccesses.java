@@ -40,7 +40,7 @@ final class SharedAccesses {
   private final Views views = new Views();
   private final ReferenceSources referenceSources = new ReferenceSources();
   private final IdentityHashMap<Object[], LibraryCall> activeCalls = new IdentityHashMap<>();
-  private Object result;
+
   boolean observesDisk; // whether the order of replies and disk writes matters
 
   SharedAccesses(
@@ -146,7 +146,7 @@ final class SharedAccesses {
     }
     happensBefore.before(call, operand -> {});
     if (arguments.length > 0 && blocking.emulate(current, effects, arguments, site)) {
-      result = blocking.result();
+
       happensBefore.after(call, null);
       return true;
     }
@@ -159,7 +159,7 @@ final class SharedAccesses {
   }
 
   Object result() {
-    return result;
+    return blocking.result();
   }
 
   /**

@@ -20,8 +20,7 @@ final class LogicalThreads {
   private LogicalThread running;
 
   LogicalThread add(Sharing sharing) {
-    count++;
-    return new LogicalThread(count - 1, sharing);
+    return new LogicalThread(count++, sharing);
   }
 
   /**

@@ -42,7 +42,7 @@ final class RaceCandidates {
       // Lazy initialisation is harmless if all threads would store equivalent immutable values.
       boolean bothWrite = access.writes() && other.writes();
       boolean isLazyInitialization =
-          isField && known.writeCount() < 2 && differingValues.get(owner, part).isEmpty();
+          isField && known.writeCount < 2 && differingValues.get(owner, part).isEmpty();
       boolean harmless =
           (isField && bothWrite)
               || isLazyInitialization
@@ -79,10 +79,6 @@ final class RaceCandidates {
         last.set(same, access);
       }
       return unordered;
-    }
-
-    int writeCount() {
-      return writeCount;
     }
   }
 }

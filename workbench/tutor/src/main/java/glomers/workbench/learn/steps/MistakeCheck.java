@@ -122,7 +122,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
         kind.due(),
         new Got(found.failure().text(), found.failure().locations(), found.locations()),
         Line.exact(found.table()),
-        subject);
+        subject.climbCommand());
   }
 
   /**
@@ -146,7 +146,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
   }
 
   private static StepFailure failure(FindingKind kind, Got got, List<Line> lines, Subject subject) {
-    return StepFailure.withoutSeed(kind, kind.due(), got, lines, subject);
+    return StepFailure.withoutSeed(kind, kind.due(), got, lines, subject.climbCommand());
   }
 
   @Override

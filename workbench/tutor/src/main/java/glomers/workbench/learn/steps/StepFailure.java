@@ -199,7 +199,7 @@ public record StepFailure(
 
   /** A failure on real threads or in the code, which no seed repeats and no page shows. */
   static StepFailure withoutSeed(
-      FindingKind kind, String expected, Got got, List<Line> lines, Subject subject) {
+      FindingKind kind, String expected, Got got, List<Line> lines, String command) {
     return new StepFailure(
         kind,
         kind,
@@ -208,7 +208,7 @@ public record StepFailure(
         got,
         lines,
         0,
-        subject.climbCommand(),
+        command,
         Optional.empty(),
         Optional.empty());
   }
@@ -229,16 +229,6 @@ public record StepFailure(
 
   /** A failure in an unknown one of a step's runs. Its command is empty. */
   public static StepFailure withoutRun(FindingKind kind, String got) {
-    return new StepFailure(
-        kind,
-        kind,
-        Context.NONE,
-        kind.due(),
-        new Got(got),
-        List.of(),
-        0,
-        "",
-        Optional.empty(),
-        Optional.empty());
+    return withoutSeed(kind, kind.due(), new Got(got), List.of(), "");
   }
 }
