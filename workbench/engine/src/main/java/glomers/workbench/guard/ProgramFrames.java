@@ -1,9 +1,12 @@
 package glomers.workbench.guard;
 
+import glomers.common.node.NodeProgram;
 import glomers.workbench.finding.SourceLocation;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Finds the code of a program in a stack trace. */
@@ -11,22 +14,7 @@ public final class ProgramFrames {
   private static final List<String> LIBRARIES =
       List.of("java.", "javax.", "jdk.", "sun.", "com.sun.", "tools.jackson.");
 
-  private static final List<String> RUNTIME =
-      List.of(
-          "glomers.common.",
-          "glomers.workbench.cluster.",
-          "glomers.workbench.game.",
-          "glomers.workbench.guard.",
-          "glomers.workbench.instrumentation.",
-          "glomers.workbench.journal.",
-          "glomers.workbench.loop.",
-          "glomers.workbench.message.",
-          "glomers.workbench.nemesis.",
-          "glomers.workbench.network.",
-          "glomers.workbench.program.",
-          "glomers.workbench.run.",
-          "glomers.workbench.threads.",
-          "glomers.workbench.trace.");
+  private static final Map<String, Boolean> HOLDS_PROGRAM = new ConcurrentHashMap<>(); // by class
 
   /** Stands in the names of methods that a rewritten program has in addition to its own. */
   public static final String ADDED = "$probed";
@@ -67,7 +55,7 @@ public final class ProgramFrames {
 
   private static Stream<StackTraceElement> ofProgram(StackTraceElement[] stack) {
     return Arrays.stream(stack)
-        .filter(frame -> !isOf(LIBRARIES, frame) && !isOf(RUNTIME, frame))
+        .filter(frame -> !isLibrary(frame) && !isOurs(frame))
         .filter(frame -> !frame.getClassName().contains("$$Lambda")) // generated, without a source
         .filter(frame -> !frame.getMethodName().contains(ADDED));
   }
@@ -83,9 +71,9 @@ public final class ProgramFrames {
   /** Whether the program's code was the innermost, libraries aside. */
   static boolean isInnermost(StackTraceElement[] stack) {
     return Arrays.stream(stack)
-        .filter(frame -> !isOf(LIBRARIES, frame))
+        .filter(frame -> !isLibrary(frame))
         .findFirst()
-        .map(frame -> !isOf(RUNTIME, frame))
+        .map(frame -> !isOurs(frame))
         .orElse(false);
   }
 
@@ -98,7 +86,29 @@ public final class ProgramFrames {
     return name.startsWith("<") || name.matches("new|static") ? "" : ", in " + name;
   }
 
-  private static boolean isOf(List<String> packages, StackTraceElement frame) {
-    return packages.stream().anyMatch(frame.getClassName()::startsWith);
+  private static boolean isLibrary(StackTraceElement frame) {
+    return LIBRARIES.stream().anyMatch(frame.getClassName()::startsWith);
+  }
+
+  /**
+   * Whether a frame is in {@code common} or the workbench. A class loader can't tell, because the
+   * parts share ours, and a frame from a process's log has none.
+   */
+  private static boolean isOurs(StackTraceElement frame) {
+    String name = frame.getClassName();
+    return name.startsWith("glomers.common.")
+        || (name.startsWith("glomers.workbench.")
+            && !HOLDS_PROGRAM.computeIfAbsent(name, ProgramFrames::holdsProgram));
+  }
+
+  /** Whether a class in the workbench's packages is part of a sample program, or of its test. */
+  private static boolean holdsProgram(String name) {
+    String outermost = name.split("\\$", 2)[0];
+    try {
+      Class<?> type = Class.forName(outermost, false, ProgramFrames.class.getClassLoader());
+      return NodeProgram.class.isAssignableFrom(type) || outermost.endsWith("Test");
+    } catch (ClassNotFoundException e) {
+      return true;
+    }
   }
 }
