@@ -1,8 +1,6 @@
 package glomers.workbench.console;
 
-import glomers.workbench.cluster.process.LogFollower;
 import glomers.workbench.journal.Journal;
-import glomers.workbench.journal.NetLog;
 import glomers.workbench.journal.Tee;
 import java.nio.file.Path;
 import java.util.List;

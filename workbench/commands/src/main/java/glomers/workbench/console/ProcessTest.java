@@ -19,7 +19,6 @@ import glomers.workbench.run.Progress;
 import glomers.workbench.run.SeedResult;
 import glomers.workbench.run.TestRun;
 import glomers.workbench.run.Timeouts;
-import glomers.workbench.run.WarmUp;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.Lines;
 import glomers.workbench.values.Recording;

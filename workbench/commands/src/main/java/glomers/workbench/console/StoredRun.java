@@ -4,7 +4,6 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.page.RunPage;
 import glomers.workbench.program.SystemUnderTest;
-import glomers.workbench.report.NodeLogsText;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.Row;
 import glomers.workbench.report.ScenarioText;

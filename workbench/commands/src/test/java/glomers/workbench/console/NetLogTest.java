@@ -1,9 +1,10 @@
-package glomers.workbench.journal;
+package glomers.workbench.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
+import glomers.workbench.journal.Journal;
 import glomers.workbench.message.Packet;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -1,6 +1,7 @@
-package glomers.workbench.report;
+package glomers.workbench.console;
 
 import glomers.workbench.finding.Phrases;
+import glomers.workbench.report.Row;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

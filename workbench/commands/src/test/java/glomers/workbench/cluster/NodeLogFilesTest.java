@@ -2,8 +2,8 @@ package glomers.workbench.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.console.NodeLogsText;
 import glomers.workbench.diagnosis.Stderr;
-import glomers.workbench.report.NodeLogsText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

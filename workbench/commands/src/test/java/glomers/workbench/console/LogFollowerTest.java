@@ -1,4 +1,4 @@
-package glomers.workbench.cluster.process;
+package glomers.workbench.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

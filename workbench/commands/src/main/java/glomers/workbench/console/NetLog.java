@@ -1,5 +1,6 @@
-package glomers.workbench.journal;
+package glomers.workbench.console;
 
+import glomers.workbench.journal.Journal;
 import glomers.workbench.message.Packet;
 import java.io.PrintStream;
 import java.util.OptionalLong;

@@ -1,4 +1,4 @@
-package glomers.workbench.run;
+package glomers.workbench.console;
 
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
@@ -14,6 +14,7 @@ import glomers.workbench.history.HistoryWriter;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.JournalWriter;
 import glomers.workbench.message.Packet;
+import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;

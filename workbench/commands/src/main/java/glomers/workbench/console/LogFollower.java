@@ -1,4 +1,4 @@
-package glomers.workbench.cluster.process;
+package glomers.workbench.console;
 
 import glomers.workbench.machine.Daemon;
 import glomers.workbench.text.Printable;
