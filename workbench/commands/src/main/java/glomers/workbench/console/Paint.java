@@ -1,10 +1,11 @@
 package glomers.workbench.console;
 
+import static java.util.regex.Matcher.quoteReplacement;
+
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.report.VerdictText;
 import java.util.Collection;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,7 +57,8 @@ public record Paint(Ansi ansi) {
             .collect(Collectors.joining("|"));
     return Pattern.compile("(?m)^(  )(" + names + ")(?=[ \n])")
         .matcher(text)
-        .replaceAll(found -> quoted(found.group(1) + paint(found.group(2), Style.fg_red)));
+        .replaceAll(
+            found -> quoteReplacement(found.group(1) + paint(found.group(2), Style.fg_red)));
   }
 
   /** A table with verdicts in its second column. */
@@ -66,7 +68,8 @@ public record Paint(Ansi ansi) {
     }
     return CELL.matcher(text)
         .replaceAll(found ->
-            quoted(found.group(1) + paint(found.group(2), colour(verdict(found.group(2))))));
+            quoteReplacement(
+                found.group(1) + paint(found.group(2), colour(verdict(found.group(2))))));
   }
 
   /** Colours the verdicts and the counts of missing values in a line of a grid. */
@@ -75,10 +78,6 @@ public record Paint(Ansi ansi) {
         .matcher(line)
         .replaceAll(it ->
             paint(it.group(), colour(it.group(1) == null ? Verdict.INVALID : verdict(it.group()))));
-  }
-
-  private static String quoted(String text) {
-    return Matcher.quoteReplacement(text);
   }
 
   private static Verdict verdict(String word) {

@@ -42,6 +42,11 @@ public final class NodeNames {
     return SERVICES.contains(name);
   }
 
+  /** Whether an address is neither a client's nor a service's. */
+  public static boolean isNode(String address) {
+    return !isClient(address) && !isService(address);
+  }
+
   /**
    * Checks names.
    *

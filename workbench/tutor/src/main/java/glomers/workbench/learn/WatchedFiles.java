@@ -1,5 +1,7 @@
 package glomers.workbench.learn;
 
+import static glomers.workbench.program.JavaProject.isHidden;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -99,10 +101,6 @@ final class WatchedFiles {
     String name = file.getFileName().toString();
     return !isHidden(file)
         && (SOURCE.matcher(name).matches() || BUILD_FILE.matcher(name).matches());
-  }
-
-  private static boolean isHidden(Path file) {
-    return file.getFileName().toString().startsWith(".");
   }
 
   private static List<Path> entries(Path directory, int limit) {

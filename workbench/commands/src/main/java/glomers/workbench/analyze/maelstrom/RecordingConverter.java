@@ -181,7 +181,7 @@ public final class RecordingConverter {
     } else if (inFlight.containsKey(id)) {
       Journal.Entry sent = inFlight.remove(id);
       net.received(Traffic.of(sent.packet(), Traffic.SERVERS));
-      if (isNode(message.dest())) {
+      if (NodeNames.isNode(message.dest())) {
         checks.received(sent.packet(), now + historyOrigin);
       }
       journal.add(new Journal.Entry(id, sent.packet(), sent.sent(), now, Optional.empty()));
@@ -194,13 +194,11 @@ public final class RecordingConverter {
    */
   private void check(Packet packet) {
     replies.sent(packet);
-    if (isNode(packet.src()) && isNode(packet.dest()) && now <= lastSent(packet.dest())) {
+    if (NodeNames.isNode(packet.src())
+        && NodeNames.isNode(packet.dest())
+        && now <= lastSent(packet.dest())) {
       checks.sent(packet, now + historyOrigin);
     }
-  }
-
-  private static boolean isNode(String address) {
-    return !NodeNames.isClient(address) && !NodeNames.isService(address);
   }
 
   private long lastSent(String node) {

@@ -86,9 +86,9 @@ final class MessageMoments implements Journal, NodeObserver {
     if (entry.sent() >= began
         && sends.size() < MAX_MOMENTS
         && isNew(packet)
-        && isNode(packet.src())) {
+        && NodeNames.isNode(packet.src())) {
       sends.add(new Moment(packet.src(), entry.sent() - began));
-      if (isNode(packet.dest())) {
+      if (NodeNames.isNode(packet.dest())) {
         receivers.add(new Moment(packet.dest(), entry.sent() - began));
       }
     }
@@ -113,10 +113,6 @@ final class MessageMoments implements Journal, NodeObserver {
       requests.add(List.of(packet.src(), packet.dest(), packet.msgId()));
     }
     return isFirst || requests.contains(List.of(packet.dest(), packet.src(), packet.inReplyTo()));
-  }
-
-  private static boolean isNode(String name) {
-    return !NodeNames.isClient(name) && !NodeNames.isService(name);
   }
 
   private static Set<String> numbers(String text) {
