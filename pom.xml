@@ -484,7 +484,7 @@
       <properties>
         <excludedGroups/>
         <!-- Long tests benefit from C2. It must keep an exception's stack, which explanations need. -->
-        <long.tests>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80 -XX:-OmitStackTraceInFastThrow</long.tests>
+        <long.tests>-XX:+UseSerialGC -XX:MaxInlineLevel=9 -XX:FreqInlineSize=80 -XX:-OmitStackTraceInFastThrow -Xms512m -XX:MetaspaceSize=256m</long.tests>
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
       </properties>
       <build>
