@@ -3,7 +3,6 @@ package glomers.workbench.analyze;
 import glomers.workbench.analyze.maelstrom.Partitions;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
-import glomers.workbench.page.HtmlPage;
 import glomers.workbench.page.Opening;
 import glomers.workbench.page.RunData;
 import glomers.workbench.page.RunPage;
@@ -53,6 +52,6 @@ final class HistoryPage {
     Failures failures = Failures.withoutCrashes(process -> "");
     data.put("operations", RunData.operations(history, List.of(), failures));
     data.put("values", ValueColumns.of(history, Optional.empty(), List.of()));
-    HtmlPage.write(file, title, "report.js", data);
+    RunPage.write(file, data);
   }
 }

@@ -39,11 +39,6 @@ public final class ReadSnapshot {
     this.repeated = repeated;
   }
 
-  /** A snapshot with a log of its own. */
-  public static ReadSnapshot of(List<?> shown) {
-    return new ReadRecorder().add(shown);
-  }
-
   /** The log. Of two reads with the same log, one is a prefix of the other. */
   public ReadLog log() {
     return log;

@@ -170,7 +170,7 @@ class AnomaliesTest {
   @Test
   void a_value_that_is_no_whole_number_is_reported() {
     broadcast(1);
-    read(0, ReadSnapshot.of(List.of("1")));
+    read(0, new ReadRecorder().add(List.of("1")));
     assertThat(find())
         .containsExactly(
             "unexpected-value: in the read at 1.000 s, n0 showed \"1\", which nobody had broadcast"
@@ -180,10 +180,10 @@ class AnomaliesTest {
   @Test
   void nodes_whose_final_reads_differ_are_reported_with_what_they_lack() {
     broadcast(1, 2, 3, 4, 5, 6, 7);
-    read(2, ReadSnapshot.of(List.of())); // n2 answers no final read
+    read(2, new ReadRecorder().add(List.of())); // n2 answers no final read
     finalReads = 9 * SECOND;
-    read(0, ReadSnapshot.of(List.of(1L, 2L, 3L, 4L, 5L, 6L)));
-    read(1, ReadSnapshot.of(List.of(7L)));
+    read(0, new ReadRecorder().add(List.of(1L, 2L, 3L, 4L, 5L, 6L)));
+    read(1, new ReadRecorder().add(List.of(7L)));
     assertThat(find())
         .containsExactly(
             "not-everywhere: in the read at 9.000 s, n0 lacked values that other nodes had at the"

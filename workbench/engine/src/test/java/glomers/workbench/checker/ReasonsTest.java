@@ -8,7 +8,7 @@ import glomers.workbench.history.Failures;
 import glomers.workbench.history.History;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
-import glomers.workbench.history.ReadSnapshot;
+import glomers.workbench.history.ReadRecorder;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -79,7 +79,7 @@ class ReasonsTest {
     broadcast(2, 8).fails("net-timeout");
     broadcast(3, 9).fails("net-timeout");
     broadcast(4, 10).fails("net-timeout");
-    history.add(1, Type.OK, Operation.READ, Optional.of(ReadSnapshot.of(List.of())));
+    history.add(1, Type.OK, Operation.READ, Optional.of(new ReadRecorder().add(List.of())));
     assertThat(reasons())
         .containsExactly(
             new Finding(
@@ -129,7 +129,8 @@ class ReasonsTest {
 
   private void read(int process, Long... shown) {
     history.add(process, Type.INVOKE, Operation.READ, Optional.empty());
-    history.add(process, Type.OK, Operation.READ, Optional.of(ReadSnapshot.of(List.of(shown))));
+    history.add(
+        process, Type.OK, Operation.READ, Optional.of(new ReadRecorder().add(List.of(shown))));
   }
 
   private final class Pending {

@@ -38,11 +38,6 @@ public final class FixedSource implements Source {
     code = executable().map(ProgramCode::of);
   }
 
-  /** A program that is not built here. */
-  public FixedSource(Subject subject) {
-    this(subject, Optional.empty());
-  }
-
   @Override
   public String name() {
     return subject.program().name();

@@ -4,7 +4,7 @@ import static glomers.workbench.learn.Climbs.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.history.ReadSnapshot;
+import glomers.workbench.history.ReadRecorder;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.Subject;
@@ -142,7 +142,7 @@ class LargeFailuresTest {
 
   @Test
   void a_long_read_is_shortened() {
-    assertThat(ReadSnapshot.of(LongStream.range(0, 800).boxed().toList()))
+    assertThat(new ReadRecorder().add(LongStream.range(0, 800).boxed().toList()))
         .hasToString("[0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11] and 788 more");
   }
 

@@ -120,11 +120,12 @@ class StoredHistoryTest {
       history.add(0, Type.INFO, Operation.BROADCAST, Optional.of(7L), List.of("crash", "why"));
       history.add(
           Operation.NEMESIS, Type.INFO, "start-partition", Optional.of(List.of("n0", "n1")));
-      history.add(1, Type.OK, Operation.READ, Optional.of(ReadSnapshot.of(List.of(7L, 1L << 40))));
+      history.add(
+          1, Type.OK, Operation.READ, Optional.of(new ReadRecorder().add(List.of(7L, 1L << 40))));
       history.add(2, Type.INVOKE, Operation.READ, Optional.empty());
       List<Object> anything =
           Arrays.asList("7", 8L, null, new BigDecimal("1.50"), Map.of("a", "b"));
-      history.add(2, Type.OK, Operation.READ, Optional.of(ReadSnapshot.of(anything)));
+      history.add(2, Type.OK, Operation.READ, Optional.of(new ReadRecorder().add(anything)));
     }
     assertThat(read(file)).isEqualTo(history.operations());
     assertThat(read(directory)).as("by its directory").isEqualTo(history.operations());

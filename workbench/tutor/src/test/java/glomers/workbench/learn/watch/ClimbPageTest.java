@@ -10,6 +10,7 @@ import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.scenario.Challenge;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +19,7 @@ class ClimbPageTest {
 
   @Test
   void a_long_climb_shows_how_far_it_is_and_keeps_what_the_climb_before_it_said() throws Exception {
-    Source source = new FixedSource(Subjects.mistaken("none"));
+    Source source = new FixedSource(Subjects.mistaken("none"), Optional.empty());
     ClimbPage page =
         new ClimbPage(source, Ladder.to(Challenge.C3A), LearnProgress.in(directory), directory);
     page.showBroken(List.of("mine does not compile"));

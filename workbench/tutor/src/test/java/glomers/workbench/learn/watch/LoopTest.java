@@ -275,7 +275,7 @@ class LoopTest {
               }
               return passing.run(scenario, journal, loop);
             });
-    run(loop(new FixedSource(waiting), Optional.empty()));
+    run(loop(new FixedSource(waiting, Optional.empty()), Optional.empty()));
     assertThat(screen.until("far beyond")).contains("All steps pass.");
     assertThat(quit()).isEqualTo(Loop.End.PASSED);
   }
