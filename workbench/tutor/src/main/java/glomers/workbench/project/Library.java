@@ -11,8 +11,6 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.LocalDateTime;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,6 +20,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -61,13 +60,11 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
       for (String module : MODULES) {
         jars.put(module, jar(locationOf(module)));
       }
-      Matcher version = VERSION.matcher(pom("workbench"));
-      if (!version.find()) {
-        throw new IllegalStateException("the workbench's POM names no version");
-      }
+      String version =
+          VERSION.matcher(pom("workbench")).results().findFirst().orElseThrow().group(1);
       Path code = workbook.resolve("common/src/main/java");
       return new Library(
-          version.group(1) + (isClone(workbook) ? "-" + hash(jars.values()) : ""),
+          version + (isClone(workbook) ? "-" + hash(jars.values()) : ""),
           jars,
           Files.isDirectory(code) ? Optional.of(jar(code)) : Optional.empty());
     } catch (IOException e) {
@@ -174,12 +171,8 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
   }
 
   private static String hash(Iterable<byte[]> contents) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      contents.forEach(digest::update);
-      return HexFormat.of().formatHex(digest.digest(), 0, 4);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    CRC32C sum = new CRC32C();
+    contents.forEach(sum::update);
+    return HexFormat.of().toHexDigits((int) sum.getValue());
   }
 }
