@@ -63,12 +63,14 @@ class PackageIT {
         .contains("BroadcastNode.java");
   }
 
-  /** Each key has its effect, also after the key that goes on to the next challenge. */
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void a_learner_comes_from_an_empty_project_to_a_green_3c_and_then_breaks_a_part(
-      boolean hasRuntime) throws Exception {
-    install(hasRuntime);
+  /**
+   * Each key has its effect, also after the key that goes on to the next challenge. The packages
+   * differ only in the runtime, which has fewer modules than a JDK, so this test prefers that one.
+   */
+  @Test
+  void a_learner_comes_from_an_empty_project_to_a_green_3c_and_then_breaks_a_part()
+      throws Exception {
+    install(archive(true).isPresent());
     assertThat(run("glomers", "new", "3a", "my 3a")).contains("next: glomers learn 'my 3a'");
     try (Session learn = new Session(command("glomers", "learn", "my 3a"))) {
       for (String challenge : List.of("3a", "3b", "3c")) {
