@@ -37,6 +37,7 @@ class EveryCommandTest {
 
     Map<String, CommandRun> runs = runAll(name, challenge);
 
+    assertThat(runs.get("learn").status()).as(runs.get("learn").output()).isZero();
     if (challenge.compareTo(Challenge.C3C) < 0) {
       runs.remove("exhaustive"); // it cuts links
     }

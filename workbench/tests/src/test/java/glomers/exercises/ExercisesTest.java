@@ -108,19 +108,10 @@ class ExercisesTest {
     assertThat(outcome.quiescence().orElseThrow().quiet()).isTrue();
   }
 
+  /** {@code EveryCommandTest} does the same for the solutions that have a name. */
   @Tag("slow")
   @ParameterizedTest
-  @CsvSource({
-    "antientropy, 3c",
-    "backoff, 3c",
-    "batch, 3c",
-    "batchtree, 3e",
-    "disk, crash",
-    "group, crash",
-    "linearizable, 3b",
-    "patient, 3b",
-    "service, crash"
-  })
+  @CsvSource({"linearizable, 3b", "service, crash"})
   void a_solution_passes_every_step(String solution, String challenge, @TempDir Path directory)
       throws Exception {
     try (Stream<Path> files =
@@ -159,13 +150,6 @@ class ExercisesTest {
   void a_tree_with_four_branches_meets_the_targets_of_3d() {
     Scenario tree = ScenarioBuilder.of(Challenge.C3D).topology(Topology.TREE4).seed(1).build();
     assertThat(status(Simulation.run(tree, TopologyBroadcast::new))).isEqualTo(Status.MET);
-  }
-
-  @Tag("slow")
-  @Test
-  void batches_meet_the_targets_of_3e() {
-    Scenario scenario = ScenarioBuilder.of(Challenge.C3E).seed(1).build();
-    assertThat(status(Simulation.run(scenario, BatchBroadcast::new))).isEqualTo(Status.MET);
   }
 
   @RepeatedTest(5)

@@ -61,7 +61,7 @@ class WinsTest {
     for (List<Move> moves : wins) {
       Position end = play(setup, moves);
       assertThat(end.hasResult(Result.WON) && isAsTold(number, end)).as(Move.join(moves)).isTrue();
-      assertThat(play(cure, moves).hasResult(Result.NOT_WON)).as(Move.join(moves)).isTrue();
+      assertThat(result(cure, moves)).as(Move.join(moves)).isEqualTo(Result.NOT_WON);
     }
     wins.stream().limit(MAX_EXPLAINED).forEach(moves -> assertDecidingMoves(setup, moves));
   }
@@ -76,9 +76,9 @@ class WinsTest {
     for (int left = 0; left < deciding.size(); left++) {
       List<Move> fewer = new ArrayList<>(deciding);
       fewer.remove(left);
-      assertThat(play(setup, fewer).hasResult(Result.WON)).as(Move.join(fewer)).isFalse();
+      assertThat(result(setup, fewer)).as(Move.join(fewer)).isNotEqualTo(Result.WON);
     }
-    assertThat(play(setup, moves).nodes())
+    assertThat(game.position().nodes())
         .filteredOn(it -> it.name().equals(cause.node()))
         .singleElement()
         .matches(
@@ -174,6 +174,12 @@ class WinsTest {
   private static Position play(Setup setup, List<Move> moves) {
     Move end = Move.parse("end").orElseThrow();
     return Game.play(setup.program(), setup.args(), setup.rules(), with(moves, end)).position();
+  }
+
+  /** Plays a game without describing its events, which would take most of the time. */
+  private static Result result(Setup setup, List<Move> moves) {
+    List<Move> ended = with(moves, Move.parse("end").orElseThrow());
+    return Game.replay(setup, ended, Timeline::undescribed).verdict().orElseThrow().result();
   }
 
   private static List<Move> with(List<Move> moves, Move next) {
