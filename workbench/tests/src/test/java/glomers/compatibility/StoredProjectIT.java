@@ -58,6 +58,9 @@ class StoredProjectIT {
   @Test
   void unchanged_files_become_those_of_a_new_project_whatever_their_line_ends() throws Exception {
     edit("my-3b/" + TEST, text -> text.replace("\n", "\r\n"));
+    edit(
+        "my-3b/pom.xml",
+        text -> text.replace("<build>", "<repositories/><build>").replace("\n", "\r\n"));
     glomers("new", "3b", "fresh");
 
     assertThat(glomers("new", "--update", "my-3b").lines().skip(1))
@@ -68,22 +71,26 @@ class StoredProjectIT {
           .hasSameBinaryContentAs(directory.resolve("fresh/" + file));
     }
     String pom = Files.readString(directory.resolve("my-3b/pom.xml"));
-    assertThat(pom).doesNotContain("systemPath", "@workbook@");
+    assertThat(pom)
+        .doesNotContain("system", "README", "<repositories/>")
+        .doesNotContainPattern("[^\r]\n");
     assertThat(glomers("new", "--update", "my-3b")).as("a second update").hasLineCount(1);
     assertThat(directory.resolve("my-3b/pom.xml")).content(UTF_8).isEqualTo(pom);
   }
 
   @Test
   void changed_files_are_kept_and_named() throws Exception {
-    String script = edit("my-3b/node", text -> text.replace("-Xms32m", "-Xms64m"));
+    String script = edit("my-3b/node", text -> text.replace("@workbook@", "/old; export DEBUG=1"));
     String test = edit("my-3b/" + TEST, text -> text.replace("(BroadcastNode.", "(Other."));
     String own = "<repositories><repository><id>course</id></repository></repositories>";
     edit(
         "my-3b/pom.xml",
-        text -> text.replace("<build>", "<!-- <repositories> -->" + own + "<build>"));
+        text ->
+            text.replace("<build>", "<!-- <repositories> -->" + own + "<build>")
+                .replace("Maven repository.", "Maven repository. My note."));
 
     assertThat(glomers("new", "--update", "my-3b"))
-        .contains("kept node,", "kept " + TEST + ",")
+        .contains("kept node,", "kept " + TEST + ",", "It does not compile")
         .doesNotContain("replaced");
 
     assertThat(directory.resolve("my-3b/node")).content(UTF_8).isEqualTo(script);
@@ -91,7 +98,8 @@ class StoredProjectIT {
     assertThat(directory.resolve("my-3b/pom.xml"))
         .content(UTF_8)
         .containsOnlyOnce("</repositories>")
-        .containsSubsequence("<!-- <repositories> -->", "<id>lib</id>", "<id>course</id>");
+        .containsSubsequence(
+            "My note.", "<!-- <repositories> -->", "<id>lib</id>", "<id>course</id>");
   }
 
   private String edit(String file, UnaryOperator<String> change) throws Exception {

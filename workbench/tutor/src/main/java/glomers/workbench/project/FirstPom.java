@@ -1,18 +1,15 @@
 package glomers.workbench.project;
 
-import java.util.regex.Pattern;
-
 /**
  * Migrates the POM of the first format, which names the workbook's own jars by their paths. It
- * edits the text, so the learner's changes stay.
+ * edits the text, so the learner's changes stay. {@link Library#withVersion} removes those paths.
  */
 final class FirstPom {
-  private static final String SYSTEM_JAR =
-      "<scope>system</scope>\\s*<systemPath>[^<]*/%1$s/target/%1$s\\.jar</systemPath>";
-
-  /** Our comments about those paths. */
+  /** Matches our comments about those paths, but not what a learner has added to them. */
   private static final String COMMENTS =
-      "\\s*<!-- (The directory of the workbook\\. If|The workbook's jars, from)[^>]*-->";
+      "\\s*<!-- (The directory of the workbook\\. If you move the workbook, change it here and in the"
+          + " script \"node\"|The workbook's jars, from where its build puts them\\. They are in no"
+          + " Maven repository)\\. -->";
 
   /** Matches the beginning of the project's own list of repositories. */
   private static final String LIST = "<profiles>.*?</profiles>|<repositories>()";
@@ -20,26 +17,21 @@ final class FirstPom {
   private FirstPom() {}
 
   static boolean is(String pom) {
-    return Pattern.compile(SYSTEM_JAR.formatted("common")).matcher(pom).find();
+    return pom.contains("/common/target/common.jar</systemPath>");
   }
 
-  /** Returns a POM that takes our modules from the project's {@code lib}. */
-  static String migrated(String pom) {
+  /** Returns the POM with the repository {@code lib}, as in a new project. */
+  static String withRepository(String pom) {
     String repository =
         Template.named("pom.xml")
             .text()
-            .replaceFirst("(?s).*<repositories>(.*</repository>).*", "$1");
-    String edited =
-        pom.replaceFirst("\\s*" + SYSTEM_JAR.formatted("common"), "")
-            .replaceFirst(SYSTEM_JAR.formatted("workbench"), "<scope>test</scope>")
-            .replaceAll(COMMENTS, "");
-    if (!edited.contains("${workbook}")) {
-      edited = edited.replaceFirst("\\s*<workbook>[^<]*</workbook>", "");
-    }
+            .replaceFirst("(?s).*<repositories>(.*?)\\s*<!--.*?-->(.*</repository>).*", "$1$2");
+    String edited = pom.replaceAll(COMMENTS, "").replaceFirst("\\s*<repositories\\s*/>", "");
     String withList =
         edited.replace("</project>", "\n  <repositories>\n  </repositories>\n</project>");
     return CopiedPom.replace(edited, LIST, repository)
         .or(() -> CopiedPom.replace(withList, LIST, repository))
-        .orElse(pom);
+        .orElse(pom)
+        .replaceAll("\\r?\\n", pom.contains("\r\n") ? "\r\n" : "\n");
   }
 }

@@ -109,7 +109,7 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
     return directory.resolve("glomers").resolve(module).resolve(version);
   }
 
-  /** Returns the POM with our modules set to this library's version. */
+  /** Returns the POM with our modules set to this library's version, and to no other jars. */
   String withVersion(String pom) {
     return DEPENDENCY
         .matcher(pom)
@@ -121,7 +121,13 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
         dependency.contains(">glomers</groupId>")
             && jars.keySet().stream()
                 .anyMatch(it -> dependency.contains(">" + it + "</artifactId>"));
-    return isOurs ? dependency.replaceAll("<version>[^<]+", "<version>" + version) : dependency;
+    String scope = dependency.contains(">common</artifactId>") ? "compile" : "test";
+    return isOurs
+        ? dependency
+            .replaceAll("<version>[^<]+", "<version>" + version)
+            .replaceAll("\\s*<systemPath>[^<]*</systemPath>", "")
+            .replace("<scope>system<", "<scope>" + scope + "<")
+        : dependency;
   }
 
   /** Returns a module's jar or directory of classes. Its POM is there, five levels down. */

@@ -41,7 +41,8 @@ public record ProjectUpdate(Path directory) {
       List<Path> tests = project.below("src/test/java");
       Library library = Library.of(workbook);
       library.write(directory);
-      Files.writeString(file, library.withVersion(FirstPom.is(pom) ? FirstPom.migrated(pom) : pom));
+      Files.writeString(
+          file, library.withVersion(FirstPom.is(pom) ? FirstPom.withRepository(pom) : pom));
       String report = directory + ": updated the library to " + library.version() + "\n";
       report += renew(directory.resolve("node"), SCRIPTS);
       for (Path test : tests) {
@@ -65,8 +66,12 @@ public record ProjectUpdate(Path directory) {
     Optional<Map<String, String>> values =
         templates.stream().flatMap(it -> Template.named(it).valuesIn(text).stream()).findFirst();
     if (values.isEmpty()) {
-      return "  kept %s, which may contain your changes. A new project has our latest version.\n"
-          .formatted(directory.relativize(file));
+      String advice =
+          text.contains("requireAllSteps(")
+              ? "It does not compile, because requireAllSteps is gone. Copy a new project's test."
+              : "A new project has our latest version.";
+      return "  kept %s, which may contain your changes. %s\n"
+          .formatted(directory.relativize(file), advice);
     }
     Files.writeString(file, current.fill(values.get()), ISO_8859_1);
     return "  replaced " + directory.relativize(file) + "\n";

@@ -33,14 +33,14 @@ record Template(String text) {
 
   /** Returns the values with which {@link #fill} gives this file; empty if there are none. */
   Optional<Map<String, String>> valuesIn(String file) {
-    // Each placeholder interrupts the quoted text with a group.
+    // Each placeholder interrupts the quoted text with a group, which matches one word.
     String pattern =
         PLACEHOLDER
             .matcher(Pattern.quote(text))
             .replaceAll(it ->
                 it.group(1).equals("packageLine")
                     ? "\\\\E((?:package .*;\n\n)?)\\\\Q"
-                    : "\\\\E(.*)\\\\Q");
+                    : "\\\\E((?:'[^']*'|[^ \n;'])*)\\\\Q");
     Matcher groups = Pattern.compile(pattern, Pattern.UNIX_LINES).matcher(file);
     if (!groups.matches()) {
       return Optional.empty();
