@@ -1,7 +1,7 @@
 package glomers.workbench.guard;
 
-import glomers.common.node.NodeProgram;
 import glomers.workbench.finding.SourceLocation;
+import java.net.URL;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -101,14 +101,13 @@ public final class ProgramFrames {
             && !HOLDS_PROGRAM.computeIfAbsent(name, ProgramFrames::holdsProgram));
   }
 
-  /** Whether a class in the workbench's packages is part of a sample program, or of its test. */
+  /**
+   * Whether a class in the workbench's packages belongs to its tests, which have sample programs.
+   */
   private static boolean holdsProgram(String name) {
-    String outermost = name.split("\\$", 2)[0];
-    try {
-      Class<?> type = Class.forName(outermost, false, ProgramFrames.class.getClassLoader());
-      return NodeProgram.class.isAssignableFrom(type) || outermost.endsWith("Test");
-    } catch (ClassNotFoundException e) {
-      return true;
-    }
+    URL file =
+        ProgramFrames.class.getResource("/" + name.split("\\$", 2)[0].replace('.', '/') + ".class");
+    return file == null
+        || file.getPath().matches(".*(/test-classes|-tests\\.jar!)/glomers/workbench/.*");
   }
 }
