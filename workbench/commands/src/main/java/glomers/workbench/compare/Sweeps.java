@@ -54,7 +54,6 @@ final class Sweeps {
     for (Measured run : runs) {
       ProgramSweep sweep = byProgram.get(run.program);
       sweep.add(run.result, run.figures);
-
       if (output.json()) {
         System.out.println(sweep.json(run.result, run.figures));
       }

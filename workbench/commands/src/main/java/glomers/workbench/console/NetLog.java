@@ -7,9 +7,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A journal that also prints each message on one line: Maelstrom's {@code --log-net-send} and
- * {@code --log-net-recv}. Times count from the beginning of the operations. Confined to the
- * event-loop thread.
+ * A journal that prints each message on one line: Maelstrom's {@code --log-net-send} and {@code
+ * --log-net-recv}. Times count from the beginning of the operations. Confined to the event-loop
+ * thread.
  */
 public final class NetLog implements Journal {
   /** The maximum number of bytes of a body that a line shows. */
@@ -32,13 +32,11 @@ public final class NetLog implements Journal {
 
   @Override
   public void begin(long now) {
-
     begin = OptionalLong.of(now);
   }
 
   @Override
   public void sent(long id, Packet packet, long now) {
-
     if (sends) {
       print("send", id, packet, now);
     }
@@ -46,7 +44,6 @@ public final class NetLog implements Journal {
 
   @Override
   public void add(Entry entry) {
-
     if (receipts && entry.lostBy().isEmpty()) {
       print("recv", entry.id(), entry.packet(), entry.arrived());
     }

@@ -7,8 +7,7 @@ import glomers.workbench.scenario.NodeNames;
 
 /**
  * Counts retransmissions between nodes. A retransmission is a message, but not a reply, with the
- * same sender, receiver and body as an earlier one; ids are ignored. Passes everything on to
- * another journal.
+ * same sender, receiver and body as an earlier one; ids are ignored.
  *
  * <p>It remembers a bounded number of different messages. Further ones are not counted. Confined to
  * the event-loop thread.
@@ -55,7 +54,6 @@ public final class RetransmissionCounter implements Journal {
 
   @Override
   public void sent(long id, Packet packet, long now) {
-
     if (NodeNames.isClient(packet.src()) || NodeNames.isClient(packet.dest())) {
       traffic.count(TrafficSeries.Kind.CLIENT, now);
     } else if (packet.isReply()) {
@@ -72,7 +70,6 @@ public final class RetransmissionCounter implements Journal {
 
   @Override
   public void add(Entry entry) {
-
     if (entry.lostBy().isPresent()) {
       traffic.count(TrafficSeries.Kind.LOST, entry.arrived());
     }

@@ -40,7 +40,6 @@ final class SharedAccesses {
   private final Views views = new Views();
   private final ReferenceSources referenceSources = new ReferenceSources();
   private final IdentityHashMap<Object[], LibraryCall> activeCalls = new IdentityHashMap<>();
-
   boolean observesDisk; // whether the order of replies and disk writes matters
 
   SharedAccesses(
@@ -146,7 +145,6 @@ final class SharedAccesses {
     }
     happensBefore.before(call, operand -> {});
     if (arguments.length > 0 && blocking.emulate(current, effects, arguments, site)) {
-
       happensBefore.after(call, null);
       return true;
     }
