@@ -140,12 +140,14 @@ public final class Maelstrom {
         .findFirst()
         .ifPresentOrElse(
             link -> summarize(link, scenario, test, status),
-            () -> System.out.println("No summary: Maelstrom stored no new run in " + here));
+            () ->
+                System.out.println(
+                    "No summary: Maelstrom stored no new run in " + Printable.of(here)));
     return status;
   }
 
   private static void summarize(Path run, Scenario scenario, String test, int status) {
-    System.out.println("\nOur summary of " + run + ":");
+    System.out.println("\nOur summary of " + Printable.of(run) + ":");
     try {
       Output output = new Output(new StoreDirectory(Path.of("store"), false), false, true, false);
       new Analysis(run, false, output, Optional.of(scenario)).summarize(test, status);
@@ -153,7 +155,7 @@ public final class Maelstrom {
         | IOException
         | RuntimeException
         | OutOfMemoryError e) { // the status must survive
-      String why = Printable.text(String.valueOf(e.getMessage()), Integer.MAX_VALUE);
+      String why = Printable.of(e.getMessage());
       System.out.println("No summary: " + why);
     }
   }

@@ -126,6 +126,6 @@ public record StoredResults(
   }
 
   private static String text(JsonNode stored) {
-    return Printable.text(stored.asString(), Integer.MAX_VALUE);
+    return Printable.of(stored.asString());
   }
 }

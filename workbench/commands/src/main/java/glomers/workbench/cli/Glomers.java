@@ -257,14 +257,14 @@ public final class Glomers implements Runnable {
   }
 
   private static int refuse(String message, CommandLine command) {
-    command.getErr().println("glomers: " + printable(message));
+    command.getErr().println("glomers: " + Printable.of(message));
     command.getErr().println("See: " + RepeatCommand.launcher() + " " + helpFor(command));
     return UserException.BAD_ARGUMENTS;
   }
 
   private static int explain(Throwable e, PrintWriter err) {
     if (e instanceof UserException user) {
-      err.println("glomers: " + printable(e.getMessage()));
+      err.println("glomers: " + Printable.of(e.getMessage()));
       return user.status();
     }
     if (HeapWatch.isCauseOf(e)) {
@@ -280,11 +280,6 @@ public final class Glomers implements Runnable {
     }
     InternalErrors.report(e, Path.of(System.getProperty("java.io.tmpdir"))).forEach(err::println);
     return UserException.INTERNAL_ERROR;
-  }
-
-  /** A message may quote a file or an argument. */
-  private static String printable(String message) {
-    return Printable.text(String.valueOf(message), Integer.MAX_VALUE);
   }
 
   private static String helpFor(CommandLine command) {

@@ -11,6 +11,7 @@ import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.project.NewProject;
 import glomers.workbench.project.ProjectUpdate;
+import glomers.workbench.text.Printable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -113,8 +114,8 @@ final class NewCommand implements Callable<Integer> {
     } else {
       files = project.make();
     }
-    System.out.println(directory + ": created a project for challenge " + id);
-    files.forEach(file -> System.out.println("  " + file));
+    System.out.println(Printable.of(directory) + ": created a project for challenge " + id);
+    files.forEach(file -> System.out.println("  " + Printable.of(file)));
     leftBehind.ifPresent(System.out::println);
     System.out.println(
         "next: " + RepeatCommand.of(List.of("learn", RepeatCommand.word(directory)), List.of()));

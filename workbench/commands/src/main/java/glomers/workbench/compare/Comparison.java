@@ -26,6 +26,7 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.SeedRange;
 import glomers.workbench.text.Lines;
+import glomers.workbench.text.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -262,7 +263,7 @@ public record Comparison(
     if (grid.sweeps().isEmpty() && !isReal()) {
       System.out.println("Results can vary by seed. To compare over 100 seeds, add --seeds 100.");
     }
-    page.ifPresent(file -> System.out.println("The report is in " + file));
+    page.ifPresent(file -> System.out.println("The report is in " + Printable.of(file)));
     if (given.isEmpty() && status.verdict() == Verdict.VALID) {
       String next = page.isPresent() ? "Next, open the report and read" : "Next, read";
       System.out.println(next + " chapter 1: " + RepeatCommand.launcher() + " manual setup");

@@ -1,5 +1,6 @@
 package glomers.workbench.console;
 
+import glomers.workbench.text.Printable;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -18,6 +19,6 @@ public record Output(StoreDirectory store, boolean json, boolean wantsPage, bool
 
   /** Prints a message for people where it doesn't disturb the JSON on STDOUT. */
   public void say(Object text) {
-    (json ? System.err : System.out).println(text);
+    (json ? System.err : System.out).println(Printable.of(text));
   }
 }

@@ -1,6 +1,7 @@
 package glomers.workbench.console;
 
 import glomers.workbench.text.FileError;
+import glomers.workbench.text.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ public final class StoreDirectory {
       Path temporary = Files.createTempDirectory("glomers-store");
       System.err.println(
           "glomers: can't write to %s, so the results are in %s"
-              .formatted(directory.toAbsolutePath().normalize(), temporary));
+              .formatted(Printable.of(directory.toAbsolutePath().normalize()), temporary));
       return temporary;
     } catch (IOException e) {
       return directory; // whose own error follows

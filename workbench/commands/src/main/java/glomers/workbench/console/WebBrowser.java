@@ -1,5 +1,6 @@
 package glomers.workbench.console;
 
+import glomers.workbench.text.Printable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ public final class WebBrowser {
               : "'" + command + "' exited with status " + status;
     }
     String advice = ". Open %s yourself, or set $%s to a browser.".formatted(page, VARIABLE);
-    System.err.println("glomers: " + problem + advice);
+    System.err.println(Printable.of("glomers: " + problem + advice));
   }
 
   /** Returns the command's exit status, or 0 if it is still running. */

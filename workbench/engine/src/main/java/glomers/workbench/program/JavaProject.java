@@ -3,9 +3,11 @@ package glomers.workbench.program;
 import static java.nio.file.FileVisitOption.FOLLOW_LINKS;
 
 import glomers.workbench.text.FileError;
+import glomers.workbench.text.Printable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Document;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
@@ -51,14 +54,14 @@ public record JavaProject(Path directory) {
     }
     JavaProject project = new JavaProject(directory);
     project.files();
-    project.pom();
+    project.elements();
     return project;
   }
 
   /** The program's name: that of the directory. */
   public String name() {
     Path name = directory.toAbsolutePath().normalize().getFileName();
-    return name == null ? "program" : name.toString();
+    return name == null ? "program" : Printable.of(name);
   }
 
   /** The file of a class, relative to a project's directory. */
@@ -93,7 +96,7 @@ public record JavaProject(Path directory) {
   /** Returns the text of each element with one of these names. */
   private Stream<String> inPom(String... names) {
     try {
-      return pom()
+      return elements()
           .filter(it -> List.of(names).contains(it.getNodeName()))
           .map(it -> it.getTextContent().strip());
     } catch (ProgramException e) {
@@ -102,21 +105,43 @@ public record JavaProject(Path directory) {
   }
 
   /** Returns all elements of the POM; none if there is no POM. */
-  private Stream<Node> pom() throws ProgramException {
+  private Stream<Node> elements() throws ProgramException {
+    try {
+      NodeList all = parsePom().getElementsByTagName("*");
+      return IntStream.range(0, all.getLength()).mapToObj(all::item);
+    } catch (IOException e) {
+      return Stream.empty();
+    }
+  }
+
+  /**
+   * Returns the encoding of the POM.
+   *
+   * @throws ProgramException if the POM is not well-formed
+   */
+  public Charset pomEncoding() throws IOException, ProgramException {
+    Document pom = parsePom();
+    // The parser detects the byte order of UTF-16, but takes any other encoding for UTF-8.
+    boolean isDetected = pom.getXmlEncoding() == null || !pom.getInputEncoding().equals("UTF-8");
+    return Charset.forName(isDetected ? pom.getInputEncoding() : pom.getXmlEncoding());
+  }
+
+  private Document parsePom() throws IOException, ProgramException {
     Path file = directory.resolve("pom.xml");
     try (InputStream in = Files.newInputStream(file)) {
       DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
       factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
       DocumentBuilder parser = factory.newDocumentBuilder();
       parser.setErrorHandler(new DefaultHandler()); // prints nothing
-      NodeList all = parser.parse(in).getElementsByTagName("*");
-      return IntStream.range(0, all.getLength()).mapToObj(all::item);
+      return parser.parse(in);
     } catch (SAXParseException e) {
       throw new ProgramException(
-          "%s:%s is not valid XML. Correct it, and save it in the encoding that its first line names"
-              .formatted(file, e.getLineNumber()));
-    } catch (IOException | SAXException | ParserConfigurationException e) {
-      return Stream.empty();
+          Files.size(file) == 0
+              ? file + " is empty. Restore it, or copy the pom.xml of a new project"
+              : "%s:%s is not valid XML. Correct it, and save it in the encoding that its first line names"
+                  .formatted(file, e.getLineNumber()));
+    } catch (SAXException | ParserConfigurationException e) {
+      throw new IOException(e);
     }
   }
 

@@ -1,12 +1,16 @@
 package glomers.workbench.program;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.Setting;
 import glomers.workbench.scenario.Settings;
 import glomers.workbench.scenario.file.ScenarioFile;
+import glomers.workbench.text.Printable;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -17,6 +21,8 @@ import java.util.stream.Collectors;
 public final class RepeatCommand {
   /** How the workbench was started, as typed; the launcher says it. */
   private static final String LAUNCHER = System.getProperty("glomers.name", "./glomers");
+
+  private static final HexFormat BYTES = HexFormat.of().withPrefix("\\x");
 
   private RepeatCommand() {}
 
@@ -124,8 +130,17 @@ public final class RepeatCommand {
     return Challenge.of(word).isPresent() || word.startsWith("-") ? "./" + word : word;
   }
 
-  /** A word, quoted for a shell if necessary. */
+  /** A word, quoted for a shell if necessary. Control characters are written as escapes. */
   public static String quoted(String word) {
+    if (!Printable.of(word).equals(word)) {
+      return word.codePoints()
+          .mapToObj(Character::toString)
+          .map(it ->
+              it.matches("[^'\\\\]") && Printable.of(it).equals(it)
+                  ? it
+                  : BYTES.formatHex(it.getBytes(UTF_8)))
+          .collect(Collectors.joining("", "$'", "'"));
+    }
     return word.matches("[A-Za-z0-9_./:=+,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -67,7 +67,7 @@ public record SourceLines(List<SourceFile> files) {
         files.stream()
             .filter(file -> location.isKnown() && location.isIn(file.path()))
             .flatMap(file -> file.text().lines().skip(location.line() - 1L).limit(1))
-            .map(line -> Printable.text(line.strip(), Integer.MAX_VALUE))
+            .map(line -> Printable.of(line.strip()))
             .distinct()
             .toList();
     return lines.size() == 1 ? Optional.of(lines.get(0)) : Optional.empty();

@@ -23,7 +23,7 @@ public record SourceProblem(
   public String text() {
     String[] parts = message.split("\n", 2);
     StringBuilder text = new StringBuilder();
-    file.ifPresent(path -> text.append(path).append(':'));
+    file.ifPresent(path -> text.append(Printable.of(path)).append(':'));
     if (line > 0) {
       text.append(line).append(':');
     }
@@ -42,11 +42,7 @@ public record SourceProblem(
   static SourceProblem at(SourceFile source, long line, long column, String message) {
     String text = source.text().lines().skip(line - 1).findFirst().orElse("");
     return new SourceProblem(
-        Optional.of(source.path()),
-        (int) line,
-        (int) column,
-        message,
-        Printable.text(expand(text), Integer.MAX_VALUE));
+        Optional.of(source.path()), (int) line, (int) column, message, Printable.of(expand(text)));
   }
 
   /** A problem of no place. */

@@ -1,6 +1,7 @@
 package glomers.workbench.program;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.text.Printable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
  */
 public record SystemUnderTest(String name, String label, Origin origin, List<String> args) {
   public SystemUnderTest {
+    name = Printable.of(name); // it may be that of a file
+    label = Printable.of(label);
     args = List.copyOf(args);
   }
 

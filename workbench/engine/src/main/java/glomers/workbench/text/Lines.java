@@ -36,12 +36,12 @@ public final class Lines {
 
   /**
    * Wraps text to the terminal's width. Lines that begin with a space are treated as quotations and
-   * left unchanged.
+   * left unwrapped. Control characters are escaped, because the text may name the user's files.
    *
    * @param indent the number of columns to reserve for indentation, which the caller adds
    */
   static String wrapped(String text, int indent) {
-    return wrapped(text, indent, WIDTH);
+    return wrapped(Printable.of(text), indent, WIDTH);
   }
 
   /**

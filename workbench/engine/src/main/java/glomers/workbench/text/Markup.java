@@ -4,9 +4,13 @@ package glomers.workbench.text;
 public final class Markup {
   private Markup() {}
 
-  /** Escapes text for an element, or for an attribute in double quotes. */
+  /**
+   * Escapes text for an element, or for an attribute in double quotes. XML forbids control
+   * characters.
+   */
   public static String escape(String text) {
-    return text.replace("&", "&amp;")
+    return Printable.of(text)
+        .replace("&", "&amp;")
         .replace("<", "&lt;")
         .replace(">", "&gt;")
         .replace("\"", "&quot;");

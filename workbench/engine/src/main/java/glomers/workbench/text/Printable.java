@@ -14,6 +14,11 @@ public final class Printable {
 
   private Printable() {}
 
+  /** The whole text of an object, such as a path; newlines stay. */
+  public static String of(Object text) {
+    return text(String.valueOf(text), Integer.MAX_VALUE);
+  }
+
   /** The start of a text; newlines stay. */
   public static String text(String text, int maxChars) {
     StringBuilder printable = new StringBuilder();
@@ -33,7 +38,7 @@ public final class Printable {
       end--; // so that no character is split
     }
     String start = new String(utf8, 0, end, StandardCharsets.UTF_8);
-    String printable = text(start, Integer.MAX_VALUE);
+    String printable = of(start);
     return end < utf8.length ? printable + CUT : printable;
   }
 

@@ -5,6 +5,7 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.FindingKind.Trait;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.text.Line;
+import glomers.workbench.text.Printable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -30,7 +31,7 @@ public record Row(String name, String text) {
 
   /** Formats a row without wrapping its text, as is needed for a path or a command. */
   public static String exact(String name, Object text) {
-    return new Row(name, "") + text.toString();
+    return new Row(name, "") + Printable.of(text);
   }
 
   public static Row of(Finding finding) {

@@ -1,6 +1,7 @@
 package glomers.workbench.learn;
 
 import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.text.Printable;
 import java.util.List;
 
 /** What a save led to: a program that can climb, or none. Immutable. */
@@ -21,7 +22,7 @@ public sealed interface Attempt {
     }
 
     public Broken {
-      lines = List.copyOf(lines);
+      lines = lines.stream().map(Printable::of).toList();
     }
   }
 }

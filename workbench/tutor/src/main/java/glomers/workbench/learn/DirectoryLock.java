@@ -1,5 +1,6 @@
 package glomers.workbench.learn;
 
+import glomers.workbench.text.Printable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -23,7 +24,8 @@ public final class DirectoryLock {
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
       if (!tryLock(channel)) {
-        System.err.println("Waiting for another run of the steps, which uses " + directory);
+        System.err.println(
+            "Waiting for another run of the steps, which uses " + Printable.of(directory));
         while (!tryLock(channel)) {
           Thread.sleep(POLL_MILLIS);
         }

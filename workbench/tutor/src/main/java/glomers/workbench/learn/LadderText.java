@@ -9,6 +9,7 @@ import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.text.Line;
 import glomers.workbench.text.Lines;
+import glomers.workbench.text.Printable;
 import glomers.workbench.text.StatusLine;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ public final class LadderText {
   /** The line before the steps. */
   public String title(String name) {
     return "%s: challenge %s, %s steps"
-        .formatted(name, ladder.challenge().id(), ladder.steps().size());
+        .formatted(Printable.of(name), ladder.challenge().id(), ladder.steps().size());
   }
 
   /** Shows on a terminal why no step has begun, until the next line replaces it. */
@@ -105,7 +106,7 @@ public final class LadderText {
     List<String> lines = new ArrayList<>(List.of(""));
     add(lines, Line.of(report.guide().taskFor(file)));
     lines.add("");
-    edit.ifPresent(path -> lines.add(indent + LABEL.formatted("edit") + path));
+    edit.ifPresent(path -> lines.add(indent + LABEL.formatted("edit") + Printable.of(path)));
     return lines;
   }
 
@@ -162,7 +163,9 @@ public final class LadderText {
     if (!failure.command().isEmpty()) {
       lines.addAll(List.of("", indent + "to repeat it:", indent + failure.command()));
     }
-    failure.page().ifPresent(page -> lines.add(indent + LABEL.formatted("page") + page));
+    failure
+        .page()
+        .ifPresent(page -> lines.add(indent + LABEL.formatted("page") + Printable.of(page)));
   }
 
   /** What a run beyond the challenge showed. */
