@@ -22,6 +22,10 @@ isCurrent() {
     [ "$file" -nt "$copy" ] || [ "$file" -ot "$copy" ] || continue
     [ "$(cat "$file")" = "$(cat "$copy")" ] || return 1
   done
+  for copy in "$part/target/$1"/src/main/java/glomers/*/*.java "$part/target/$1"/src/main/java/glomers/*/*/*.java; do
+    file=$part${copy#"$part/target/$1"}
+    [ -f "$file" ] || [ ! -f "$copy" ] || return 1
+  done
 }
 # The workbench compiles an edited part without Maven.
 if [ -d "$part/target/edited" ] && isCurrent edited; then
@@ -31,7 +35,8 @@ elif isCurrent built-source; then
 else
   home=$(CDPATH= cd "$part/.." && pwd -P)
   if [ -f "$home/bin/glomers" ]; then launcher=bin/glomers; else launcher=./glomers; fi
-  echo "$file has changed since it was compiled. To recompile it, run '$launcher simulate ${name%.jar}' once in $home." >&2
+  if [ -f "$file" ]; then change="has changed"; else change="has been deleted"; fi
+  echo "$file $change since it was compiled. To recompile the part, run '$launcher simulate ${name%.jar}' once in $home." >&2
   exit 1
 fi
 main=glomers.part${name%.jar}.Main

@@ -132,6 +132,11 @@ class NewProjectIT {
     Files.writeString(messages, "package broadcast; record Gossip(long value) {}");
     assertAdviceHelps(project, messages + " is newer than the main class");
 
+    Files.writeString(outbox.resolveSibling("notes.txt"), "a new file is no deleted source");
+    assertThat(start(project)).isEqualTo(new Run(0, ""));
+    Files.delete(messages);
+    assertAdviceHelps(project, "Gossip.class has been deleted");
+
     for (Path source : List.of(outbox, project.resolve(PROGRAM))) {
       Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(3600)));
     }

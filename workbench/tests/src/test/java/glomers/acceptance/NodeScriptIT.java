@@ -66,6 +66,7 @@ class NodeScriptIT {
   void it_runs_in_a_directory_with_a_blank_in_its_name() throws Exception {
     Path copy = copyOfTheScript(Files.createDirectory(dir.resolve("a b")));
     Files.createSymbolicLink(copy.resolveSibling("target"), part.directory().resolve("target"));
+    Files.createSymbolicLink(copy.resolveSibling("src"), part.directory().resolve("src"));
     assertRuns(run(dir, Map.of(), copy.toString()));
     Path link = Files.createSymbolicLink(dir.resolve("link"), copy);
     assertRuns(run(dir, Map.of(), link.toString()));
@@ -112,7 +113,7 @@ class NodeScriptIT {
     String advice = " simulate " + part.name() + "' once in " + dir.toRealPath();
     assertThat(refused.err())
         .contains(
-            "Node.java has changed since it was compiled. To recompile it, run './glomers"
+            "Node.java has changed since it was compiled. To recompile the part, run './glomers"
                 + advice);
     assertThat(refused.status()).isEqualTo(1);
     write(dir.resolve("bin/glomers"), "as in a package", 0);
@@ -124,6 +125,11 @@ class NodeScriptIT {
 
     write(copy.resolveSibling(source), "built", 3); // the edit is undone
     assertRuns(run(dir, Map.of(), copy.toString()));
+
+    Files.delete(copy.resolveSibling(source));
+    refused = run(dir, Map.of(), copy.toString());
+    assertThat(refused.err()).contains("Node.java has been deleted since it was compiled");
+    assertThat(refused.status()).isEqualTo(1);
   }
 
   private static void write(Path file, String text, int day) throws Exception {

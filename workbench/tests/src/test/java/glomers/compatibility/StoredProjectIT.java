@@ -1,20 +1,25 @@
 package glomers.compatibility;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.acceptance.Executables;
 import glomers.workbench.cli.Glomers;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -31,11 +36,12 @@ class StoredProjectIT {
     Promises.copyFiles(directory);
     Files.createDirectories(directory.resolve("second-3b/lib/glomers"));
     Files.createDirectories(directory.resolve("third-3b/lib/glomers"));
+    Files.createDirectories(directory.resolve("fourth-3b/lib/glomers"));
   }
 
   @Tag("slow")
   @ParameterizedTest
-  @ValueSource(strings = {"my-3b", "second-3b", "third-3b"})
+  @ValueSource(strings = {"my-3b", "second-3b", "third-3b", "fourth-3b"})
   void after_an_update_maven_passes_a_solution_and_the_script_starts_it(String name)
       throws Exception {
     Path project = directory.resolve(name);
@@ -66,7 +72,10 @@ class StoredProjectIT {
     assertThat(glomers("new", "--update", "my-3b").lines().skip(1))
         .containsExactly("  replaced node", "  replaced " + TEST);
 
-    for (String file : new String[] {"node", TEST, ".mvn/maven.config", "lib/common.jar"}) {
+    assertThat(directory.resolve("my-3b/" + TEST))
+        .content(UTF_8)
+        .isEqualTo(Files.readString(directory.resolve("fresh/" + TEST)).replace("\n", "\r\n"));
+    for (String file : new String[] {"node", ".mvn/maven.config", "lib/common.jar"}) {
       assertThat(directory.resolve("my-3b/" + file))
           .hasSameBinaryContentAs(directory.resolve("fresh/" + file));
     }
@@ -100,6 +109,97 @@ class StoredProjectIT {
         .containsOnlyOnce("</repositories>")
         .containsSubsequence(
             "My note.", "<!-- <repositories> -->", "<id>lib</id>", "<id>course</id>");
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(strings = {"100%", "für 3b", "100% für 3b"})
+  void an_edited_project_works_offline_after_an_update_whatever_its_path(String name)
+      throws Exception {
+    assumeTrue(
+        Charset.forName(System.getProperty("native.encoding")).newEncoder().canEncode(name),
+        "needs a locale");
+    glomers("new", "3b", name, "--from", "3b");
+    Path project = directory.resolve(name);
+    String pom =
+        Files.readString(directory.resolve("fourth-3b/pom.xml"))
+            .replace("encoding=\"UTF-8\"", "encoding=\"ISO-8859-1\"")
+            .replace("<build>", "<!-- Grüße --><build>");
+    Files.writeString(project.resolve("pom.xml"), pom, ISO_8859_1);
+    Files.writeString(project.resolve(".mvn/maven.config"), "--no-transfer-progress");
+    edit(name + "/node", text -> text.replace("\n", "\r\n"));
+
+    assertThat(glomers("new", "--update", name)).contains("replaced node");
+
+    assertThat(project.resolve("pom.xml")).content(ISO_8859_1).contains("<!-- Grüße -->");
+    assertThat(project.resolve(".mvn/maven.config"))
+        .content(UTF_8)
+        .startsWith("--no-transfer-progress\n");
+    // An empty repository of Maven's own, which borrows all but our library from the usual one.
+    Path borrowed = Files.createDirectory(directory.resolve("repository"));
+    try (Stream<Path> groups = Files.list(Path.of(System.getProperty("localRepository")))) {
+      for (Path group : groups.filter(it -> !it.endsWith("glomers")).toList()) {
+        Files.createSymbolicLink(borrowed.resolve(group.getFileName()), group);
+      }
+    }
+    run(project, "mvn", "-o", "-B", "-Dmaven.repo.local=" + borrowed, "compile");
+    Executables.make(project.resolve("node"));
+    run(project, "./node");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ISO-8859-1", "UTF-16", "UTF-8"})
+  void a_pom_keeps_its_encoding_in_an_update_and_in_a_copy(String name) throws Exception {
+    Charset encoding = Charset.forName(name);
+    glomers("new", "3a", "mine");
+    Path pom = directory.resolve("mine/pom.xml");
+    String current =
+        Files.readString(pom)
+            .replace("encoding=\"UTF-8\"", "encoding=\"" + name + "\"")
+            .replace("<build>", "<!-- Grüße --><build>");
+    Files.writeString(
+        pom, current.replace("file://${project.basedir}/", "${project.baseUri}"), encoding);
+
+    glomers("new", "--update", "mine");
+    glomers("new", "3b", "next", "--from", "mine");
+
+    assertThat(pom).hasBinaryContent(current.getBytes(encoding));
+    assertThat(directory.resolve("next/pom.xml"))
+        .content(encoding)
+        .contains("<challenge>3b<", "Grüße");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', pom.xml is empty", "<project>, pom.xml:1 is not valid XML"})
+  void a_damaged_pom_is_refused_by_name(String pom, String error) throws Exception {
+    edit("fourth-3b/pom.xml", _ -> pom);
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    assertThat(Glomers.run(directory, out, out, "new", "--update", "fourth-3b")).isEqualTo(254);
+    assertThat(out.toString(UTF_8)).contains(error);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'-B\r\n', '-B\r\n-Daether.offline.protocols=file\r\n'",
+    "-Daether.offline.protocols=s3, '-Daether.offline.protocols=s3,file'",
+    "-Daether.offline.protocols=${env.OFFLINE}, -Daether.offline.protocols=${env.OFFLINE}",
+    "'-Daether.offline.protocols=file,s3', '-Daether.offline.protocols=file,s3'"
+  })
+  void a_learners_maven_options_stay(String own, String updated) throws Exception {
+    Path config =
+        Files.createDirectory(directory.resolve("fourth-3b/.mvn")).resolve("maven.config");
+    Files.writeString(config, own);
+    glomers("new", "--update", "fourth-3b");
+    assertThat(config).content(UTF_8).isEqualTo(updated);
+  }
+
+  @Test
+  void a_changed_script_loses_only_its_carriage_returns() throws Exception {
+    String script = edit("fourth-3b/node", text -> (text + "# mine\n").replace("\n", "\r\n"));
+    assertThat(glomers("new", "--update", "fourth-3b")).contains("kept your changes to node");
+    assertThat(directory.resolve("fourth-3b/node"))
+        .content(UTF_8)
+        .isEqualTo(script.replace("\r", ""));
   }
 
   private String edit(String file, UnaryOperator<String> change) throws Exception {

@@ -4,11 +4,11 @@ import glomers.workbench.history.Operation;
 import glomers.workbench.report.Pictures;
 import glomers.workbench.report.Store;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.text.WholeFile;
 import glomers.workbench.values.Recording;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
@@ -31,7 +31,7 @@ public record PictureRequest(Optional<Path> svg, Optional<Long> value) {
     boolean drawn = Pictures.write(run, value, title, store.picture());
     if (svg.isPresent() && drawn) {
       Files.createDirectories(svg.get().toAbsolutePath().resolve("..").normalize());
-      Files.copy(store.picture(), svg.get(), StandardCopyOption.REPLACE_EXISTING);
+      WholeFile.update(svg.get(), Files.readAllBytes(store.picture()));
     }
   }
 

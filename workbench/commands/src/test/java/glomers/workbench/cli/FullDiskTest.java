@@ -70,6 +70,31 @@ class FullDiskTest {
     assertThat(status).isEqualTo(1);
   }
 
+  /** The library's jars are larger than the limit, and so is a POM with this comment. */
+  @Tag("slow")
+  @Test
+  void an_update_that_does_not_fit_damages_no_file_and_the_next_one_completes_it()
+      throws Exception {
+    CommandLineRun.ofProcess(directory, Map.of(), "new", "3a", "mine");
+    Path project = directory.resolve("mine");
+    Path pom = project.resolve("pom.xml");
+    String current = Files.readString(pom) + "<!-- " + "my note ".repeat(BLOCKS * 256) + "-->\n";
+    String old = current.replaceAll("(>common</artifactId>\\s*<version>)[^<]+", "$10.1");
+    Files.writeString(pom, old);
+    byte[] jar = Files.readAllBytes(project.resolve("lib/jackson-databind.jar"));
+
+    assertThat(run("new", "--update", "mine")).isEqualTo(254);
+
+    assertThat(directory.resolve("stderr")).content(UTF_8).contains("pom.xml can't be written");
+    assertThat(pom).hasContent(old);
+    assertThat(project.resolve("lib/jackson-databind.jar")).hasBinaryContent(jar);
+    Path leftByKill = Files.writeString(project.resolve(".pom.xml.glomers-part1"), "half");
+    assertThat(CommandLineRun.ofProcess(directory, Map.of(), "new", "--update", "mine").status())
+        .isZero();
+    assertThat(pom).hasContent(current);
+    assertThat(leftByKill).doesNotExist();
+  }
+
   private int run(String... args) throws IOException, InterruptedException {
     ProcessBuilder process = CommandLineRun.process(directory, Map.of(), List.of(), args);
     process.command().addAll(0, List.of("sh", "-c", "ulimit -f " + BLOCKS + "; exec \"$@\"", "sh"));

@@ -24,6 +24,15 @@ class PictureFlagsTest {
     assertThat(Files.readString(file)).contains("How value 2 spread");
   }
 
+  @Test
+  void a_picture_is_copied_through_a_link() throws Exception {
+    Path file = Files.writeString(directory.resolve("in-my-book.svg"), "old");
+    Path link = Files.createSymbolicLink(directory.resolve("link.svg"), file);
+    simulate("--seed", "1", "--svg", link.toString());
+    assertThat(link).isSymbolicLink();
+    assertThat(file).content().contains("How value");
+  }
+
   @Tag("slow")
   @Test
   void pictures_and_results_have_the_same_digits_in_every_locale() throws Exception {

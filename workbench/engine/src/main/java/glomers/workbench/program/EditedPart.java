@@ -1,6 +1,7 @@
 package glomers.workbench.program;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.text.Directories;
 import glomers.workbench.text.FileError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,6 +69,7 @@ public final class EditedPart {
   /** Copies the source next to the classes, so the {@code node} script can detect later edits. */
   private static void copySource(JavaProject project, Path classes) throws ProgramException {
     try {
+      Directories.delete(classes.resolve("src")); // it may have files that the part has lost
       for (SourceFile file : project.read()) {
         Path copy = classes.resolve(project.relative(file.path()));
         Files.createDirectories(copy.getParent());

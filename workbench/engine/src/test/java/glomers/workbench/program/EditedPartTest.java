@@ -41,6 +41,16 @@ class EditedPartTest {
   }
 
   @Test
+  void the_copy_of_a_deleted_source_is_deleted_too() throws Exception {
+    Path helper = Files.writeString(file("src/main/java/Helper.java"), "class Helper {}");
+    EditedPart.of(directory);
+    Files.move(helper, helper.resolveSibling("Other.java"));
+    EditedPart.of(directory);
+    assertThat(directory.resolve("target/edited/src/main/java").toFile().list())
+        .containsExactlyInAnyOrder("Mine.java", "Other.java");
+  }
+
+  @Test
   void an_edit_that_does_not_compile_is_shown() throws IOException {
     Files.writeString(source, BUILT.replace("values.add(value)", "values.add(value"));
     assertThatThrownBy(() -> EditedPart.of(directory))

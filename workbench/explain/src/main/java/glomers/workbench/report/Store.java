@@ -173,6 +173,9 @@ public record Store(Path root, Path directory) {
   }
 
   private static void link(Path link, Path target) {
+    if (Files.exists(link) && !Files.isSymbolicLink(link)) {
+      return; // it is the user's own file
+    }
     try {
       Files.createDirectories(link.getParent());
       Path fresh = link.resolveSibling(link.getFileName() + "." + ProcessHandle.current().pid());

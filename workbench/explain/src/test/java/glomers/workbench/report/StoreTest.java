@@ -3,6 +3,7 @@ package glomers.workbench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,13 @@ class StoreTest {
     assertThat(latest("broadcast")).isEqualTo(broadcast);
     broadcast = end("broadcast");
     assertThat(latest("broadcast")).isEqualTo(broadcast);
+  }
+
+  @Test
+  void a_file_of_the_user_is_not_replaced_with_a_link() throws IOException {
+    Path notes = Files.writeString(root.resolve("latest"), "my notes");
+    end("mine");
+    assertThat(notes).hasContent("my notes");
   }
 
   /** The directory of a test that has ended. */

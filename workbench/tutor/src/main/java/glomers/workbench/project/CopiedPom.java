@@ -1,10 +1,5 @@
 package glomers.workbench.project;
 
-import glomers.workbench.program.ProgramException;
-import glomers.workbench.text.FileError;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -18,18 +13,13 @@ final class CopiedPom {
    *
    * @param values the values for the POM's template, escaped for XML
    */
-  static String read(Path file, Map<String, String> values) throws ProgramException {
-    try {
-      String pom = Files.readString(file);
-      pom =
-          replace(pom, "<build>.*?</build>|<artifactId>([^<]*)", values.get("artifact"))
-              .orElse(pom);
-      pom = replace(pom, "<glomers\\.name>([^<]*)", values.get("glomers")).orElse(pom);
-      pom = replace(pom, "A node for challenge (\\w+)", values.get("challenge")).orElse(pom);
-      return withChallenge(pom, values.get("challenge"));
-    } catch (IOException e) {
-      throw new ProgramException(file + " can't be read: " + FileError.text(e));
-    }
+  static String adapt(String original, Map<String, String> values) {
+    String pom =
+        replace(original, "<build>.*?</build>|<artifactId>([^<]*)", values.get("artifact"))
+            .orElse(original);
+    pom = replace(pom, "<glomers\\.name>([^<]*)", values.get("glomers")).orElse(pom);
+    pom = replace(pom, "A node for challenge (\\w+)", values.get("challenge")).orElse(pom);
+    return withChallenge(pom, values.get("challenge"));
   }
 
   /** Sets the property {@code challenge}, and adds it if it is missing. */

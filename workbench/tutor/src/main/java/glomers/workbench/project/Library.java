@@ -1,14 +1,18 @@
 package glomers.workbench.project;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import glomers.workbench.program.NodeClassPath;
 import glomers.workbench.program.ProgramException;
+import glomers.workbench.text.Markup;
+import glomers.workbench.text.WholeFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -37,13 +41,21 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
   static final Path MAVEN_CONFIG = Path.of(".mvn", "maven.config");
 
   /** Lets `mvn -o` read the repository in the project. */
-  private static final String OFFLINE = "-Daether.offline.protocols=file\n";
+  private static final String OFFLINE = "-Daether.offline.protocols=file";
+
+  /** Matches that option in a learner's file. Its group is the list of protocols. */
+  private static final Pattern PROTOCOLS =
+      Pattern.compile("(?m)^[^#\n]*aether\\.offline\\.protocols=(\\S*)");
 
   private static final List<String> MODULES =
       List.of("common", "workbench-engine", "workbench-explain", "workbench-tutor", "workbench");
 
   private static final Pattern VERSION =
       Pattern.compile("<artifactId>workbench</artifactId>\\s*<version>([^<]+)");
+
+  private static final Pattern OUR_URL =
+      Pattern.compile(
+          "<url>(file://(\\$\\{project\\.basedir}|localhost/[^<]*%25[^<]*)/|\\$\\{project\\.baseUri})lib</url>");
 
   private static final Pattern DEPENDENCY = Pattern.compile("(?s)<dependency>.*?</dependency>");
 
@@ -79,25 +91,39 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
   /** Writes the runtime jars and a Maven repository to a project's {@code lib}. */
   void write(Path project) throws IOException {
     Path config = project.resolve(MAVEN_CONFIG);
-    if (Files.notExists(config)) {
-      Files.createDirectories(config.getParent());
-      Files.writeString(config, OFFLINE);
-    }
+    Files.createDirectories(config.getParent());
+    // ISO 8859-1 preserves every byte, whatever the file's real encoding is.
+    String options = Files.exists(config) ? Files.readString(config, ISO_8859_1) : "";
+    WholeFile.update(config, withOfflineOption(options).getBytes(ISO_8859_1));
     Path directory = Files.createDirectories(project.resolve("lib"));
     for (Map.Entry<String, Path> jar : NodeClassPath.jars().entrySet()) {
-      Files.write(directory.resolve(jar.getKey()), jar(jar.getValue()));
+      WholeFile.update(directory.resolve(jar.getKey()), jar(jar.getValue()));
     }
     for (Map.Entry<String, byte[]> module : jars.entrySet()) {
       String name = module.getKey() + "-" + version;
       Path home = repository(directory, module.getKey());
       Files.createDirectories(home);
-      Files.write(home.resolve(name + ".jar"), module.getValue());
-      Files.writeString(home.resolve(name + ".pom"), withVersion(pom(module.getKey())));
+      WholeFile.update(home.resolve(name + ".jar"), module.getValue());
+      WholeFile.update(
+          home.resolve(name + ".pom"), withVersion(pom(module.getKey())).getBytes(UTF_8));
     }
     if (sources.isPresent()) {
       Path jar = repository(directory, "common").resolve("common-" + version + "-sources.jar");
-      Files.write(jar, sources.get());
+      WholeFile.update(jar, sources.get());
     }
+  }
+
+  /** Returns Maven's options with {@link #OFFLINE}, keeping the protocols that they list. */
+  private static String withOfflineOption(String options) {
+    Matcher own = PROTOCOLS.matcher(options);
+    if (own.find()) {
+      // A value with quotes or a property is not ours to edit.
+      return own.replaceAll(
+          it -> it.group(1).matches("(?!(.*,)?file(,|$))[\\w,+-]+") ? "$0,file" : "$0");
+    }
+    String lineEnd = options.contains("\r\n") ? "\r\n" : "\n";
+    boolean isUnfinished = !options.isEmpty() && !options.endsWith("\n");
+    return options + (isUnfinished ? lineEnd : "") + OFFLINE + lineEnd;
   }
 
   /** Whether a path, relative to {@code lib}, belongs to any version of the library. */
@@ -114,6 +140,21 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
     return DEPENDENCY
         .matcher(pom)
         .replaceAll(found -> Matcher.quoteReplacement(updated(found.group())));
+  }
+
+  /**
+   * Returns the POM with a URL for {@code lib} that Maven can read in this directory. Maven decodes
+   * each percent sign in it, and as Latin-1. So no property is right for a path that has both a
+   * percent sign and letters beyond ASCII.
+   */
+  static String withUrl(String pom, Path project) {
+    String path = project.toAbsolutePath().normalize().toString();
+    String url = "file://${project.basedir}/lib";
+    if (path.contains("%")) {
+      String literal = "file://localhost" + Markup.escape(path.replace("%", "%25")) + "/lib";
+      url = path.matches("\\p{ASCII}*") ? "${project.baseUri}lib" : literal;
+    }
+    return OUR_URL.matcher(pom).replaceAll(Matcher.quoteReplacement("<url>" + url + "</url>"));
   }
 
   private String updated(String dependency) {
@@ -153,7 +194,7 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
 
   private static String pom(String module) throws IOException {
     try (InputStream in = pomUrl(module).openStream()) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      return new String(in.readAllBytes(), UTF_8);
     }
   }
 

@@ -1,5 +1,7 @@
 package glomers.workbench.project;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.OurProgram;
@@ -12,6 +14,7 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.text.FileError;
 import glomers.workbench.text.Markup;
+import glomers.workbench.text.Printable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -68,7 +71,9 @@ public final class NewProject {
     boolean alone = ScenarioBuilder.of(challenge).build().nodeCount() == 1;
     String others =
         alone ? "" : "    // TODO: send the value to the other nodes (see node.peers())\n";
-    String source = fill("BroadcastNode.java", Map.of("task", task(challenge), "others", others));
+    String source =
+        Template.named("BroadcastNode.java")
+            .fill(Map.of("task", task(challenge), "others", others));
     return write(CLASS, Map.of(JavaProject.source(CLASS), source), Optional.empty());
   }
 
@@ -105,7 +110,7 @@ public final class NewProject {
         .filter(file -> !copied.contains(file) && !JavaProject.isHidden(file))
         .map(file -> "\n  " + other.directory().relativize(file))
         .reduce(String::concat)
-        .map(names -> "not copied from " + other.directory() + ":" + names);
+        .map(names -> Printable.of("not copied from " + other.directory() + ":" + names));
   }
 
   /** Returns the files in {@code src}, and those that the user added to {@code lib}. */
@@ -174,24 +179,27 @@ public final class NewProject {
         .filter(file -> file.endsWith(JavaProject.source(className).getFileName()))
         .forEach(file -> values.put("source", file.toString()));
     Map<String, String> forXml = mapped(values, Markup::escape);
-    Map<Path, String> files = new LinkedHashMap<>(sources);
+    Map<Path, byte[]> files = new LinkedHashMap<>();
+    sources.forEach((file, text) -> files.put(file, text.getBytes(UTF_8)));
     if (original.isPresent()) {
-      Path pom = original.get().directory().resolve(POM);
-      files.put(POM, library.withVersion(CopiedPom.read(pom, forXml)));
+      Pom pom = Pom.of(original.get());
+      String text = library.withVersion(CopiedPom.adapt(pom.text(), forXml));
+      files.put(POM, pom.encode(Library.withUrl(text, directory)));
     } else {
       files.put(
           Path.of("src", "test", "java").resolve(className.replace('.', '/') + "Test.java"),
           fill("Test.java", values));
-      files.put(POM, fill("pom.xml", forXml));
+      files.put(
+          POM, Library.withUrl(Template.named("pom.xml").fill(forXml), directory).getBytes(UTF_8));
     }
     files.put(Path.of("node"), fill("node", mapped(values, RepeatCommand::quoted)));
     files.put(Path.of("README.md"), fill("README.md", values));
-    files.put(Path.of(".gitignore"), Template.named("gitignore").text());
+    files.put(Path.of(".gitignore"), fill("gitignore", values));
     try (Draft draft = Draft.of(directory)) {
-      for (Map.Entry<Path, String> file : files.entrySet()) {
+      for (Map.Entry<Path, byte[]> file : files.entrySet()) {
         Path path = draft.path().resolve(file.getKey());
         Files.createDirectories(path.getParent());
-        Files.writeString(path, file.getValue());
+        Files.write(path, file.getValue());
       }
       Files.setPosixFilePermissions(
           draft.path().resolve("node"), PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -281,7 +289,7 @@ public final class NewProject {
     return mapped;
   }
 
-  private static String fill(String template, Map<String, String> values) {
-    return Template.named(template).fill(values);
+  private static byte[] fill(String template, Map<String, String> values) {
+    return Template.named(template).fill(values).getBytes(UTF_8);
   }
 }

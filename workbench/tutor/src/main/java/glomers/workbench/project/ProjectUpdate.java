@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.text.FileError;
+import glomers.workbench.text.Printable;
+import glomers.workbench.text.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,11 +17,19 @@ import java.util.Optional;
 /**
  * Brings a project of any format up to date. It gets the running workbench's library. Its script
  * {@code node} and its test are replaced only if the learner has not changed them.
+ *
+ * <p>Each file is replaced whole, and an update can be repeated. So the next update completes one
+ * that was interrupted.
  */
 public record ProjectUpdate(Path directory) {
   /** The current template of each file, followed by those of earlier formats. */
   private static final List<String> SCRIPTS =
-      List.of("node", "earlier/node-1.txt", "earlier/node-2.txt", "earlier/node-3.txt");
+      List.of(
+          "node",
+          "earlier/node-1.txt",
+          "earlier/node-2.txt",
+          "earlier/node-3.txt",
+          "earlier/node-4.txt");
 
   private static final List<String> TESTS = List.of("Test.java", "earlier/Test-1.txt");
 
@@ -32,56 +42,66 @@ public record ProjectUpdate(Path directory) {
   public String run(Path workbook) throws ProgramException {
     JavaProject project = new JavaProject(directory);
     Path file = directory.resolve("pom.xml");
+    Optional<Pom> found = Files.exists(file) ? Optional.of(Pom.of(project)) : Optional.empty();
+    Pom pom =
+        found
+            .filter(it -> project.hasLibrary() || FirstPom.is(it.text()))
+            .orElseThrow(() ->
+                new ProgramException(
+                    directory
+                        + " can't be updated: expected a project made by `new`, with its pom.xml"));
     try {
-      String pom = Files.isRegularFile(file) ? Files.readString(file) : "";
-      if (!project.hasLibrary() && !FirstPom.is(pom)) {
-        throw new ProgramException(
-            directory + " can't be updated: expected a project made by `new`, with its pom.xml");
-      }
       List<Path> tests = project.below("src/test/java");
       Library library = Library.of(workbook);
       library.write(directory);
-      Files.writeString(
-          file, library.withVersion(FirstPom.is(pom) ? FirstPom.withRepository(pom) : pom));
+      String text = FirstPom.is(pom.text()) ? FirstPom.withRepository(pom.text()) : pom.text();
+      WholeFile.update(file, pom.encode(Library.withUrl(library.withVersion(text), directory)));
       String report = directory + ": updated the library to " + library.version() + "\n";
-      report += renew(directory.resolve("node"), SCRIPTS);
+      Path script = directory.resolve("node");
+      if (Files.exists(script)) {
+        report += renew(script, SCRIPTS, "\n"); // a shell can't run a script with CRLF
+      }
       for (Path test : tests) {
-        if (test.toString().endsWith(".java") && read(test).contains("ProjectClimb")) {
-          report += renew(test, TESTS);
+        String source = test.toString().endsWith(".java") && Files.exists(test) ? read(test) : "";
+        if (source.contains("ProjectClimb")) {
+          report += renew(test, TESTS, source.contains("\r\n") ? "\r\n" : "\n");
         }
       }
-      return report;
+      return Printable.of(report);
     } catch (IOException e) {
-      throw new ProgramException(directory + " can't be updated: " + FileError.text(e));
+      throw new ProgramException(
+          directory
+              + " can't be updated: "
+              + FileError.text(e)
+              + ". Correct that, and update it again");
     }
   }
 
   /** Rewrites a file that was made from an earlier template. Returns its line of the report. */
-  private String renew(Path file, List<String> templates) throws IOException {
-    String text = read(file);
-    Template current = Template.named(templates.getFirst());
-    if (text.isEmpty() || current.valuesIn(text).isPresent()) {
-      return "";
-    }
+  private String renew(Path file, List<String> templates, String lineEnd) throws IOException {
+    String old = read(file);
+    String text = old.replace("\r\n", "\n");
     Optional<Map<String, String>> values =
         templates.stream().flatMap(it -> Template.named(it).valuesIn(text).stream()).findFirst();
-    if (values.isEmpty()) {
+    Path name = directory.relativize(file);
+    if (values.isEmpty() && (lineEnd.equals("\r\n") || text.equals(old))) {
       String advice =
           text.contains("requireAllSteps(")
               ? "It does not compile, because requireAllSteps is gone. Copy a new project's test."
               : "A new project has our latest version.";
-      return "  kept %s, which may contain your changes. %s\n"
-          .formatted(directory.relativize(file), advice);
+      return "  kept %s, which may contain your changes. %s\n".formatted(name, advice);
     }
-    Files.writeString(file, current.fill(values.get()), ISO_8859_1);
-    return "  replaced " + directory.relativize(file) + "\n";
+    String renewed =
+        values.map(Template.named(templates.getFirst())::fill).orElse(text).replace("\n", lineEnd);
+    WholeFile.update(file, renewed.getBytes(ISO_8859_1));
+    if (values.isEmpty()) {
+      return "  kept your changes to " + name + ", but replaced its CRLF line ends with LF\n";
+    }
+    return renewed.equals(old) ? "" : "  replaced " + name + "\n";
   }
 
-  /**
-   * Reads a file in any encoding, byte for byte, except for the line ends that Git may change. A
-   * missing file is empty.
-   */
+  /** Reads a file in any encoding, byte for byte. */
   private static String read(Path file) throws IOException {
-    return Files.exists(file) ? Files.readString(file, ISO_8859_1).replace("\r\n", "\n") : "";
+    return Files.readString(file, ISO_8859_1);
   }
 }

@@ -3,6 +3,7 @@ package glomers.workbench.scenario.file;
 import glomers.common.protocol.JsonSyntax;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.text.FileError;
+import glomers.workbench.text.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -96,7 +97,7 @@ public record ScenarioFile(Optional<String> program, List<String> args, Scenario
 
   /** Writes a file that {@link #read} reads back as an equal one. */
   public void write(Path file) throws IOException {
-    Files.writeString(file, ScenarioPrinter.print(this));
+    WholeFile.write(file, ScenarioPrinter.print(this));
   }
 
   /** The text of the file in one line, without a program. */
