@@ -73,6 +73,7 @@ final class CompareCommand implements Callable<Integer> {
       throw new UsageException(NO_PROCESSES);
     }
     Map<String, Scenario> scenarios = scenarios();
+    ScenarioFlags.warnOfLimit(scenarios.values());
     List<String> args = glomers.nodeArgs();
     if (!args.isEmpty() && given.stream().allMatch(Ours.class::isInstance)) {
       throw new UsageException(

@@ -9,11 +9,14 @@ import glomers.workbench.scenario.ScenarioBuilder;
 import glomers.workbench.scenario.Setting;
 import glomers.workbench.scenario.Settings;
 import glomers.workbench.text.FileError;
+import glomers.workbench.text.Lines;
+import glomers.workbench.workload.BroadcastWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -126,6 +129,14 @@ final class ScenarioFlags {
     }
     apply(Settings.NODE_COUNT, scenario); // overrides the names
     return UsageException.checking(scenario::build);
+  }
+
+  /** Warns on STDERR if a test will be cut short, because it may run for long until then. */
+  static void warnOfLimit(Collection<Scenario> scenarios) {
+    scenarios.stream()
+        .flatMap(it -> BroadcastWorkload.expectedCutOff(it).stream())
+        .findFirst()
+        .ifPresent(text -> System.err.println(Lines.wrapped("warning: " + text)));
   }
 
   /** Refuses a number as the only name, because many wrong programs pass with one node. */

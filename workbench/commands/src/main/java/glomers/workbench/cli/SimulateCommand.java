@@ -122,7 +122,7 @@ final class SimulateCommand implements Callable<Integer> {
         read.map(given -> flags.over(given.scenario()))
             .or(() -> named.map(flags::scenario))
             .orElseGet(() -> flags.scenario(word));
-
+    ScenarioFlags.warnOfLimit(List.of(scenario));
     ScenarioArguments arguments = file.arguments(flags);
     Optional<SeedRange> seeds = sweep.seeds(flags);
     if (seeds.isPresent()) {

@@ -62,6 +62,7 @@ final class TestCommand implements Callable<Integer> {
     }
     Scenario scenario =
         read.map(given -> flags.over(given.scenario())).orElseGet(() -> flags.scenario(named));
+    ScenarioFlags.warnOfLimit(List.of(scenario));
     if (count < 1 || count > MAX_COUNT) {
       throw new UsageException("--test-count must be from 1 to " + MAX_COUNT + ", but is " + count);
     }

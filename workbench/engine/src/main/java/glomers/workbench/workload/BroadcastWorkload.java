@@ -142,6 +142,20 @@ public final class BroadcastWorkload {
                 (endTime - cutOffAt) / 1e9));
   }
 
+  /**
+   * Says that a scenario will reach the maximum number of operations; empty if it asks for fewer.
+   */
+  public static Optional<String> expectedCutOff(Scenario scenario) {
+    double seconds = MAX_OPERATIONS / scenario.rate();
+    String text =
+        "a test has at most %d operations, so if the nodes keep up with the rate, clients will send"
+            + " no requests after about %.3f s. Lower --rate or --time-limit to avoid that";
+    return scenario.schedule().operations().isEmpty()
+            && Scenario.seconds(seconds) < scenario.timeLimitNanos()
+        ? Optional.of(String.format(Locale.ROOT, text, MAX_OPERATIONS, seconds))
+        : Optional.empty();
+  }
+
   /** The number of operations that have ended. */
   public long finished() {
     return finished;
