@@ -29,7 +29,7 @@ class LayoutTest {
           simulate 3a --challenge 3b --seed 1                   | nobody sent value 0 to n0, n1, n2, n4
           simulate 3c --challenge crash --seed 903462           | n3, n4 crashed, and restarted without value 0
           simulate 3c-flood --challenge 3d --seed 1             | 558.0 messages per operation
-          simulate ~/mistakes/3c-three-tries --challenge 3c --seed 1 | and nobody sent it again
+          simulate ~/mistakes/3c-three-tries --challenge 3c --seed 1 | stopped all 3 tries to send value 1 to n0, n1, n3, n4, and n2 did not try again after 1.520 s
           simulate ~/mistakes/3c-duplicate-on-retry --challenge 3c --seed 1 | n2 showed value 0 more than once
           simulate ~/mistakes/3b-echo --challenge 3c --seed 1   | nodes sent the same message again and again
           simulate 3b --challenge 3c --seeds 30                 | 30 of 30 are invalid

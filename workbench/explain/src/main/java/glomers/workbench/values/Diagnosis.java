@@ -252,20 +252,41 @@ final class Diagnosis {
             && !unseen
             && senders.stream().allMatch(this::isHeard)
             && !(isStale && all.stream().anyMatch(dissemination::continued));
-    noteCause(
-        isGivenUp && !stoppers.isEmpty() && areFaults(stoppers)
-            ? Series.of(stoppers, "and") + " kept %2$s from %1$s, and nobody sent it again%3$s"
-            : "%2$s was sent to %1$s, but did not arrive%3$s",
-        nodes);
+    boolean wasRetried = count > all.size();
+    if (!isGivenUp || stoppers.isEmpty() || !areFaults(stoppers)) {
+      noteCause("%2$s was sent to %1$s, but did not arrive%3$s", nodes);
+    } else if (wasRetried) {
+      causes.add(Series.of(stoppers, "and") + " stopped " + triesInVain(all, nodes, last));
+    } else {
+      noteCause(
+          Series.of(stoppers, "and") + " kept %2$s from %1$s, and nobody sent it again%3$s", nodes);
+    }
     suspects.addAll(allStopped ? senders : List.of());
     if (isGivenUp) {
-      facts.add(Fact.notSentAgain(nodes, question));
+      facts.add(
+          wasRetried
+              ? Fact.of("Nobody sent it to " + names(nodes) + question.since(last.sent()) + ".")
+              : Fact.notSentAgain(nodes, question));
     }
     if (allStopped && !unseen) {
       Map<String, Long> latest = new LinkedHashMap<>();
       all.forEach(it -> latest.merge(it.last().src(), it.last().sent(), Math::max));
       latest.forEach((sender, time) -> crashLosses.since(sender, time).ifPresent(facts::add));
     }
+  }
+
+  /** Says how often the senders tried to reach each node, and when they stopped. */
+  private String triesInVain(List<Attempts> all, List<String> nodes, Transmission last) {
+    int each = all.getFirst().count();
+    boolean isAlone = all.stream().allMatch(it -> it.last().src().equals(last.src()));
+    boolean isEven = isAlone && all.stream().allMatch(it -> it.count() == each);
+    return "%s to send value %s to %s, and %s%s"
+        .formatted(
+            !isEven ? "every try" : each == 2 ? "both tries" : "all " + each + " tries",
+            question.value(),
+            names(nodes),
+            isAlone ? last.src() + " did not try again" : "nobody tried again",
+            question.since(last.sent()));
   }
 
   /** Reports nodes to which no message with the value was sent, and where the value was stuck. */

@@ -17,4 +17,11 @@ record Question(long value, long before, boolean isLate) {
     }
     return before == END ? "" : " before " + TransmissionText.seconds(before);
   }
+
+  /** The end of a sentence about the time from an earlier moment to the deadline. */
+  String since(long nanos) {
+    String begin = TransmissionText.seconds(nanos);
+    String end = isLate ? "the final reads" : TransmissionText.seconds(before);
+    return before == END ? " after " + begin : " between " + begin + " and " + end;
+  }
 }

@@ -53,6 +53,7 @@ class TranscriptsTest {
           answer = Stream.concat(it.seen().stream(), it.end().stream()).toList();
         }
         case "why" -> answer = run.why(in.nextLong(), directory);
+        case "cause" -> answer = List.of(run.explain(in.nextLong(), directory).cause());
         default -> add(verb, in, run);
       }
       answer.forEach(sentence -> text.append("> " + sentence + "\n"));
