@@ -34,7 +34,7 @@ class LimitsTableTest {
                 constant("scenario.Scenario", "MIN_RATE"),
                 constant("scenario.Scenario", "MAX_RATE")),
             row("`--time-limit`, `--nemesis-interval`", Scenario.MAX_SECONDS),
-            row("`--latency`", Scenario.MAX_LATENCY_MILLIS),
+            row("`--latency`, `--topology-delay`", Scenario.MAX_LATENCY_MILLIS),
             row(
                 "faults: `--time-limit` divided by `--nemesis-interval`",
                 constant("scenario.Scenario", "MAX_FAULTS")),

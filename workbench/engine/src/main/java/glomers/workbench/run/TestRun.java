@@ -213,7 +213,15 @@ public final class TestRun {
   }
 
   private void start() {
-    watchers.inThisPhase(initializer.init(nodes.start(), this::announceTopology));
+    watchers.inThisPhase(initializer.init(nodes.start(), this::delayTopology));
+  }
+
+  private void delayTopology() {
+    if (scenario.topologyDelayNanos() == 0) {
+      announceTopology(); // before any timer that is due at once
+    } else {
+      loop.after(scenario.topologyDelayNanos(), this::announceTopology);
+    }
   }
 
   private void announceTopology() {

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
  * @param timeLimitNanos how long clients invoke operations, in nanoseconds
  * @param rate operations per second, over all clients together
  * @param concurrency how many clients there are; each has at most one operation pending
+ * @param topologyDelayNanos the time from the last {@code init_ok} to {@code topology}
  * @param faults the kinds of faults to inject; if the schedule has faults, their kinds
  * @param nemesisIntervalNanos the mean time from a fault's start to its end, and from there to the
  *     next start
@@ -30,6 +31,7 @@ public record Scenario(
     int concurrency,
     Latency latency,
     Topology topology,
+    long topologyDelayNanos,
     List<Fault.Kind> faults,
     long nemesisIntervalNanos,
     double repeatShare,
@@ -83,6 +85,9 @@ public record Scenario(
     require(
         latency.meanNanos() >= 0 && latency.meanNanos() <= millis(MAX_LATENCY_MILLIS),
         "--latency must be from 0 to " + MAX_LATENCY_MILLIS + " ms");
+    require(
+        topologyDelayNanos >= 0 && topologyDelayNanos <= millis(MAX_LATENCY_MILLIS),
+        "--topology-delay must be from 0 to " + MAX_LATENCY_MILLIS + " ms");
     require(
         nemesisIntervalNanos > 0 && nemesisIntervalNanos <= seconds(MAX_SECONDS),
         "--nemesis-interval must be more than 0 and at most " + MAX_SECONDS + " seconds");

@@ -27,6 +27,7 @@ public final class ScenarioBuilder {
   private IntUnaryOperator concurrency = nodeCount -> nodeCount;
   private Latency latency;
   private Topology topology = Topology.GRID;
+  private long topologyDelayNanos;
   private List<Fault.Kind> faults;
   private long intervalNanos = Scenario.DEFAULT_INTERVAL_NANOS;
   private double repeatShare;
@@ -47,6 +48,7 @@ public final class ScenarioBuilder {
     }
     latency = scenario.latency();
     topology = scenario.topology();
+    topologyDelayNanos = scenario.topologyDelayNanos();
     faults = scenario.faults();
     intervalNanos = scenario.nemesisIntervalNanos();
     repeatShare = scenario.repeatShare();
@@ -155,6 +157,12 @@ public final class ScenarioBuilder {
     return this;
   }
 
+  /** Sets the time from the last {@code init_ok} to {@code topology}, in nanoseconds. */
+  public ScenarioBuilder topologyDelay(long nanos) {
+    topologyDelayNanos = nanos;
+    return this;
+  }
+
   /** Sets the kinds of faults to inject; it replaces those set before. */
   public ScenarioBuilder faults(FaultKind... some) {
     return faults(List.of(some));
@@ -233,6 +241,7 @@ public final class ScenarioBuilder {
         concurrency.applyAsInt(nodes.size()),
         latency,
         topology,
+        topologyDelayNanos,
         faults,
         intervalNanos,
         repeatShare,

@@ -134,6 +134,16 @@ public final class Settings {
           .simplest(it -> Topology.GRID)
           .text(it -> "topology " + it.topology());
 
+  public static final Setting<Long> TOPOLOGY_DELAY =
+      setting("topology-delay", SURROUNDINGS, Format.MILLIS)
+          .value(Scenario::topologyDelayNanos, ScenarioBuilder::topologyDelay)
+          .help("The time from the last init_ok to topology (default: 0).")
+          .defaultIf(it -> it.topologyDelayNanos() == 0)
+          .simplest(it -> 0L)
+          .text(it -> "topology " + seconds(it.topologyDelayNanos()) + " after init")
+          .notInMaelstrom()
+          .maelstromLacks(it -> it.topologyDelayNanos() > 0, " has no --topology-delay");
+
   public static final Setting<List<Fault.Kind>> NEMESIS =
       setting(
               "nemesis",

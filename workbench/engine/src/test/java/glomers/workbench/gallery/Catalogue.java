@@ -178,6 +178,8 @@ public enum Catalogue {
       mistake                      | step            | words
       has room for 128 values      | challenge-3a    | a run with 140 values.
       stores positions             | peers           | a run with values that don't count up from 0.
+      ticks without a topology     | stores          | timer task threw NullPointerException
+      ticks for peers it can't see | peers           | a run with a second between init and topology
       has room for 128 values      | challenge-3b    | a run with 140 values.
       compares sums                | partition       | a run with a partition that leaves n0 with values 0 and 3
       tries for seven seconds      | partition       | a run with only one value, and a partition of 15 s.
@@ -195,6 +197,7 @@ public enum Catalogue {
       resends for ten seconds      | challenge-crash | a run with 140 values and a 20 s partition, during which all nodes crash twice
       none                         | challenge-3a
       none                         | peers
+      none, and ticks for its peers | peers
       none                         | challenge-3b
       none                         | partition
       none                         | faults

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -30,6 +31,7 @@ public final class EdgeNode implements SampleProgram {
   private final Set<String> sent = new LinkedHashSet<>();
   private final StringBuilder written = new StringBuilder();
   private Node node;
+  private Map<String, List<String>> neighbours = Map.of();
   private long last = -1; // from a peer
 
   public EdgeNode(String mistake) {
@@ -52,9 +54,20 @@ public final class EdgeNode implements SampleProgram {
     node.on(Gossip.class, this::gossip);
     node.on(Sum.class, this::sum);
     node.on(All.class, all -> values.addAll(all.body().values()));
+    if (mistake.contains("ticks")) {
+      node.every(Duration.ofMillis(700), this::tick);
+    }
+  }
+
+  private void tick() {
+    boolean isAlone = node.peers().isEmpty() && is("ticks for peers it can't see");
+    List<String> peers =
+        isAlone || mistake.startsWith("none") ? node.peers() : neighbours.get(node.id());
+    peers.forEach(peer -> node.send(peer, new All(List.copyOf(values))));
   }
 
   private void topology(Request<Body.Topology> request) {
+    neighbours = request.body().topology();
     own.forEach(value -> spread(value, is("resends for ten seconds") ? 20 : Integer.MAX_VALUE));
     if (is("compares sums")) {
       sendSums();

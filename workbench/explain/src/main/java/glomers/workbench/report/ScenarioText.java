@@ -26,7 +26,10 @@ public final class ScenarioText {
 
   /** Such as {@code , latency 100 ms, topology line}; omits each setting that has its default. */
   public static String latencyAndTopology(Scenario scenario) {
-    String text = text(scenario, List.of(Settings.LATENCY, Settings.TOPOLOGY)::contains);
+    String text =
+        text(
+            scenario,
+            List.of(Settings.LATENCY, Settings.TOPOLOGY, Settings.TOPOLOGY_DELAY)::contains);
     return text.isEmpty() ? "" : ", " + text;
   }
 

@@ -34,7 +34,8 @@ record EdgeCase(String description, Scenario scenario) {
   /**
    * Parses a row of the table in {@link Edges}. The columns are: name, node count, broadcast
    * recipients (used in rotation), broadcast interval, values, faults and description. Times are in
-   * milliseconds. Challenge 3a always uses one node.
+   * milliseconds. Challenge 3a always uses one node. Instead of faults, a row may have a delay such
+   * as {@code topology 1000}.
    */
   static EdgeCase of(String row, Challenge challenge) {
     String[] cells = row.split(" *\\| *", -1);
@@ -58,10 +59,14 @@ record EdgeCase(String description, Scenario scenario) {
         FAULT
             .matcher(cells[5])
             .results()
+            .filter(match -> !match.group(1).equals("topology"))
             .map(match ->
                 fault(match.group(1), Scenario.millis(Long.parseLong(match.group(2))), nodes))
             .toList();
-    return new EdgeCase(cells[6], Scenarios.written(nodes, operations, faults).build());
+    long delay = cells[5].startsWith("topology ") ? Long.parseLong(cells[5].split(" ", -1)[1]) : 0;
+    return new EdgeCase(
+        cells[6],
+        Scenarios.written(nodes, operations, faults).topologyDelay(Scenario.millis(delay)).build());
   }
 
   /** Simulates the scenario. Returns empty if the run is too large, or the nodes are processes. */
@@ -118,7 +123,8 @@ record EdgeCase(String description, Scenario scenario) {
             .anyMatch(run -> run.scenario().timeLimitNanos() >= scenario.timeLimitNanos());
     boolean isAlone = stepCheck.real().stream().allMatch(run -> run.has(Trait.ALONE));
     RealRun real = isAlone ? RealRun.of(this).with(Trait.ALONE) : RealRun.of(this);
-    return new Required(this, addsNoTime ? List.of(real) : List.of());
+    return new Required(
+        this, addsNoTime && scenario.topologyDelayNanos() == 0 ? List.of(real) : List.of());
   }
 
   private record Required(EdgeCase edge, List<RealRun> real) implements Check {

@@ -23,12 +23,14 @@ final class Edges {
    * <p>The partition of two minutes is for programs that send too much for the one of ten.
    *
    * <p>Processes skip the partition of 15 s, which is longer than the other runs of its step. The
-   * one of 8 s is for them.
+   * one of 8 s is for them. They also skip the delay of {@code topology}, which they meet anyway.
    */
   private static final String TABLE =
       """
+      stores          | 1  | n0          | 0    | 7               | topology 1000     | a second between init and topology, as when real nodes start slowly
       challenge-3a    | 1  | n0          | 140  | 0..139          |                   | 140 values
       peers           | 2  | n0 n1       | 200  | 200 237 274 311 |                   | values that don't count up from 0
+      peers           | 3  | n0          | 0    | 7               | topology 1000     | a second between init and topology, as when real nodes start slowly
       challenge-3b    | 2  | n0 n1       | 140  | 0..139          |                   | 140 values
       partition       | 2  | n0 n1 n1 n0 | 200  | 0..3            | partition 2000    | a partition that leaves n0 with values 0 and 3, and n1 with 1 and 2
       partition       | 2  | n1 n1 n0    | 200  | 1 7 17          | partition 1000    | a partition that lets value 17 reach n0 before values 1 and 7
