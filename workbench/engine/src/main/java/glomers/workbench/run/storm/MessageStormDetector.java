@@ -44,6 +44,11 @@ public final class MessageStormDetector implements Watcher {
    */
   private static final long LEAST_AT_ONE_MOMENT = 100_000;
 
+  /**
+   * The same for a strict simulation without faults, in which nodes have nothing to catch up on.
+   */
+  private static final long STRICT_AT_ONE_MOMENT = 10_000;
+
   /** How many more messages each link may carry within 1 ms, even if there are few values. */
   private static final long MIN_PER_LINK = 100;
 
@@ -98,7 +103,7 @@ public final class MessageStormDetector implements Watcher {
     }
     if (growth != null && !NodeNames.isClient(packet.src())) {
       growth.delivering();
-    } else if (growth != null && packet.type().equals("broadcast")) {
+    } else if (NodeNames.isClient(packet.src()) && packet.type().equals("broadcast")) {
       values++;
     }
   }
@@ -181,7 +186,12 @@ public final class MessageStormDetector implements Watcher {
       momentBegin = now;
       atOneMoment = 0;
     }
-    long usualLimit = LEAST_AT_ONE_MOMENT + links * MIN_PER_LINK;
+    long forValues = links * PER_LINK_AND_VALUE * values;
+    long least =
+        strict && !realTime
+            ? Math.min(STRICT_AT_ONE_MOMENT + forValues, LEAST_AT_ONE_MOMENT)
+            : LEAST_AT_ONE_MOMENT;
+    long usualLimit = least + links * MIN_PER_LINK;
     if (++atOneMoment <= usualLimit) {
       sample = null;
       return false;
@@ -190,7 +200,7 @@ public final class MessageStormDetector implements Watcher {
       sample = new BurstSample();
     }
     sample.sent(packet, now);
-    long catchUpLimit = LEAST_AT_ONE_MOMENT + links * PER_LINK_AND_VALUE * values;
+    long catchUpLimit = growth == null ? 0 : LEAST_AT_ONE_MOMENT + forValues;
     boolean mayCatchUp = atOneMoment <= catchUpLimit;
     if (mayCatchUp && !(sample.isComplete() && sample.isStorm(growth))) {
       return false;

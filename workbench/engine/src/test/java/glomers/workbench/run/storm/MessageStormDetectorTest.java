@@ -336,6 +336,21 @@ class MessageStormDetectorTest {
             "nodes exceeded the workbench's limit of 102500 messages within 1 ms. The last");
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, 0, 12500", "false, 100, 22500", "false, 5000, 102500", "true, 0, 102500"})
+  void a_strict_simulation_without_faults_has_a_lower_limit_for_one_moment(
+      boolean realTime, int values, int limit) {
+    watch = detector(true, realTime);
+    for (int value = 0; value < values; value++) {
+      watch.delivering(
+          Packet.of(Message.request("c1", "n0", value, new Body.Broadcast(value))), now);
+    }
+    for (int i = 0; i < 200_000 && storm.isEmpty(); i++) {
+      send("n0", "n1", i);
+    }
+    assertThat(storm.orElseThrow()).contains("limit of " + limit + " messages within 1 ms");
+  }
+
   @Test
   void a_suspected_storm_is_described_before_it_reaches_the_threshold() {
     assertThat(watch.suspected(now)).isEmpty();

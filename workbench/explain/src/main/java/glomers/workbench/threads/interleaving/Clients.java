@@ -32,6 +32,9 @@ final class Clients implements SmallCluster.Surroundings {
   private static final long REPLY_MILLIS = 100;
   static final int MAX_TASKS = 3_000;
 
+  /** More than a timer causes if it sends each value to each peer, and the peers reply. */
+  private static final int MESSAGES_PER_TIMER = 50;
+
   private final Scheduler scheduler;
   private final TaskChains chains = new TaskChains();
   private final SmallCluster cluster;
@@ -44,6 +47,7 @@ final class Clients implements SmallCluster.Surroundings {
   private final Map<Message, String> syncedAtReply = new LinkedHashMap<>();
   private boolean isDropping;
   private boolean hasDropped;
+  private int timersRun;
   // The first exception and its input, if a challenge may have that input.
   private Optional<String> thrown = Optional.empty();
 
@@ -158,6 +162,11 @@ final class Clients implements SmallCluster.Surroundings {
     return scheduler.isStopped() || cluster.loop().isStopped();
   }
 
+  /** Whether the run has used up its tasks on messages that few timers, or none, have caused. */
+  boolean isStorm() {
+    return cluster.loop().isStopped() && cluster.tasksRun() > MESSAGES_PER_TIMER * timersRun;
+  }
+
   /** Records the values that each node has acknowledged so far; later reads must contain them. */
   void snapshotAcknowledged() {
     acknowledgedBefore.putAll(acknowledged());
@@ -234,6 +243,7 @@ final class Clients implements SmallCluster.Surroundings {
 
   @Override
   public void run(NodeTask task) {
+    timersRun += task.message().isEmpty() ? 1 : 0;
     String name = task.message().isEmpty() ? "a timer" : task.isStart() ? "startup" : "a message";
     scheduler.runAlone(name, task.code());
   }

@@ -43,7 +43,7 @@ final class InterleavingSearch implements GuardedNode {
   private final SearchFault fault;
   private int runs;
   private int taskCount;
-  private boolean keepsThrowing; // even without concurrency, so further runs only take time
+  private boolean isFutile; // the program keeps throwing or sending even without concurrency
   private int accessCount;
   private long longestSequentialCall;
   // The first reason why the search may have missed a failure.
@@ -143,7 +143,7 @@ final class InterleavingSearch implements GuardedNode {
   }
 
   private boolean shouldStop() {
-    return keepsThrowing
+    return isFutile
         || runs >= fault.maxRuns
         || accessCount >= MAX_ACCESSES
         || (hasFault() && taskCount >= MAX_TASKS_WITH_FAULT);
@@ -301,7 +301,10 @@ final class InterleavingSearch implements GuardedNode {
       // Exceptions that occur sequentially are not reported as failures, but they may hide bugs.
       if (mode == Mode.SEQUENTIAL) {
         clients.exceptions().forEach(it -> recordProblem(it.words()));
-        keepsThrowing |= clients.exceptions().size() > MAX_EXCEPTIONS;
+        if (clients.isStorm()) {
+          recordProblem("the nodes never stop sending messages");
+        }
+        isFutile |= clients.exceptions().size() > MAX_EXCEPTIONS || clients.isStorm();
         longestSequentialCall = Math.max(longestSequentialCall, scheduler.longestCall());
       }
       int timers = mode == Mode.PROLONGED ? clients.repeatingTimers() : clients.pendingTimers();

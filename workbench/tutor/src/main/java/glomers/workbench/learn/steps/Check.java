@@ -30,7 +30,7 @@ public interface Check {
     return 0;
   }
 
-  /** Several checks, one after another, until one fails. Immutable. */
+  /** Several checks, one after another, until one fails or meets a storm. Immutable. */
   record All(List<Check> checks) implements Check {
     static All of(Check... checks) {
       return new All(List.of(checks));
@@ -47,7 +47,9 @@ public interface Check {
         throws IOException, InterruptedException {
       StepResult all = new StepResult.Passed();
       for (Check check : checks) {
-        all = all.then(() -> check.run(subject, judge, files, share));
+        if (!share.hasMetStorm()) {
+          all = all.then(() -> check.run(subject, judge, files, share));
+        }
       }
       return all;
     }

@@ -1,6 +1,7 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Sweep;
@@ -27,6 +28,10 @@ import java.util.stream.Stream;
  */
 public record ScenarioCheck(int runs, LongFunction<Scenario> simulated, List<RealRun> real)
     implements Check {
+  private static final Finding STORM =
+      new Finding(
+          FindingKind.MESSAGE_STORM,
+          "your nodes caused a message storm, so the steps before \"avoids message storms\" are cut short");
 
   public ScenarioCheck {
     real = List.copyOf(real);
@@ -80,9 +85,15 @@ public record ScenarioCheck(int runs, LongFunction<Scenario> simulated, List<Rea
                       new StepResult.Passed(judge.remarks(run.outcome), Optional.of(run.outcome))));
           omitted.decrementAndGet();
           share.spend(run.work);
-          return run.against.isEmpty() && !share.isSpent();
+          if (judge.postponesStorm(run.outcome)) {
+            share.endForStorm();
+          }
+          return run.against.isEmpty() && !share.isSpent() && !share.hasMetStorm();
         });
     Judged run = last.get();
+    if (share.hasMetStorm() && run.against.isEmpty()) {
+      return passed.get().and(new StepResult.Passed(List.of(STORM), Optional.empty()));
+    }
     return run.against.isEmpty()
         ? passed.get().withOmittedSeeds(omitted.get())
         : new StepResult.Failed(

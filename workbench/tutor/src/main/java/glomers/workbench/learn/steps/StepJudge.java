@@ -6,6 +6,7 @@ import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.FindingKind.Trait;
 import glomers.workbench.finding.Phrases;
+import glomers.workbench.finding.Storm;
 import glomers.workbench.history.Operation;
 import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
@@ -97,6 +98,20 @@ public record StepJudge(
 
   private static Optional<Finding> whyInvalid(Outcome outcome) {
     return outcome.verdict() == Verdict.INVALID ? outcome.reason() : Optional.empty();
+  }
+
+  /**
+   * Whether a storm aborted the run, and a later step of this ladder will look for it. An exception
+   * may be the cause of a storm, so the step then goes on to find that.
+   */
+  boolean postponesStorm(Outcome outcome) {
+    return outcome
+        .abortedBy()
+        .filter(it -> it.subject() instanceof Storm && outcome.exceptions().isEmpty())
+        .map(Finding::what)
+        .filter(
+            kind -> others.contains(kind) && !skipped.contains(kind) && !later.containsKey(kind))
+        .isPresent();
   }
 
   /** Whether the step about races, {@code concurrent}, is skipped or has not been reached. */

@@ -12,6 +12,7 @@ public final class WorkShare {
 
   private long left;
   private long lastRun;
+  private boolean hasMetStorm;
 
   /** Creates a share of so many short messages. */
   public WorkShare(long messages) {
@@ -31,6 +32,15 @@ public final class WorkShare {
   /** Whether only a few more runs fit, so that a run that starts early would probably be wasted. */
   boolean isNearlySpent() {
     return left < 4 * lastRun;
+  }
+
+  /** Ends the step, because a run met a storm that a later step will explain. */
+  void endForStorm() {
+    hasMetStorm = true;
+  }
+
+  boolean hasMetStorm() {
+    return hasMetStorm;
   }
 
   boolean isSpent() {
