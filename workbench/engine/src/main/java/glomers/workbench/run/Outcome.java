@@ -10,10 +10,12 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.FindingKind.Trait;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
+import glomers.workbench.message.Packet;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.network.Lateness;
 import glomers.workbench.network.NetworkStats;
+import glomers.workbench.run.storm.Retransmissions;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The outcome of a test.
@@ -160,13 +163,30 @@ public record Outcome(
     all.removeIf(finding -> finding.has(Trait.SIGNAL));
     Finding stop = new Finding(FindingKind.STOPPED, when);
     all.add(stop);
-    return with(scenario, List.copyOf(all), false, Optional.of(stop));
+    return with(scenario, quiescence, List.copyOf(all), false, Optional.of(stop));
   }
 
   /** The same run, with each finding reworded. */
   public Outcome reworded(UnaryOperator<Finding> rewording) {
     return with(
-        scenario, findings.stream().map(rewording).toList(), completed, abortedBy.map(rewording));
+        scenario,
+        quiescence,
+        findings.stream().map(rewording).toList(),
+        completed,
+        abortedBy.map(rewording));
+  }
+
+  /** The same completed run, with a finding about a message that a node resent until the end. */
+  public Outcome withRetries(Finding finding, Packet repeated) {
+    Optional<Retransmissions.Pair> pair =
+        Optional.of(new Retransmissions.Pair(List.of(repeated), ""));
+    return with(
+        scenario,
+        quiescence.map(
+            it -> new Recovery.Quiescence(false, false, it.afterMillis(), it.rate(), pair)),
+        Stream.concat(findings.stream(), Stream.of(finding)).toList(),
+        completed,
+        abortedBy);
   }
 
   /** The same run, judged without {@code --strict}. */
@@ -177,18 +197,22 @@ public record Outcome(
   /** The same run, judged without some kinds of findings. An aborted run stays invalid. */
   public Outcome without(Set<FindingKind> kinds) {
     List<Finding> kept = findings.stream().filter(it -> !kinds.contains(it.what())).toList();
-    return completed ? with(scenario, kept, true, abortedBy) : this;
+    return completed ? with(scenario, quiescence, kept, true, abortedBy) : this;
   }
 
   /**
    * The same run, judged by the targets and the strictness of a scenario that describes it, too.
    */
   public Outcome judgedAs(Scenario other) {
-    return with(other, findings, completed, abortedBy);
+    return with(other, quiescence, findings, completed, abortedBy);
   }
 
   private Outcome with(
-      Scenario scenario, List<Finding> findings, boolean completed, Optional<Finding> abortedBy) {
+      Scenario scenario,
+      Optional<Recovery.Quiescence> quiescence,
+      List<Finding> findings,
+      boolean completed,
+      Optional<Finding> abortedBy) {
     return new Outcome(
         scenario,
         history,

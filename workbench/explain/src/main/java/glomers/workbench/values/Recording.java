@@ -84,6 +84,11 @@ public final class Recording {
     outcome = outcome.reworded(rewording);
   }
 
+  /** Adds to the outcome what was found beside the run. */
+  public void amend(UnaryOperator<Outcome> change) {
+    outcome = change.apply(outcome);
+  }
+
   /** Returns the counts of the run's messages and retransmissions. */
   public RetransmissionCounter messages() {
     return messages;

@@ -212,7 +212,7 @@ final class SideBySide implements AutoCloseable {
     planned.renew();
     planned.task().run();
     Outcome outcome = planned.awaitResult().ran().outcome();
-    Optional<Finding> finding = judge(planned.step).against(outcome);
+    Optional<Finding> finding = planned.awaitResult().failure(judge(planned.step));
     String figures = Figures.of(outcome).map("\nThe run had %s."::formatted).orElse("");
     if (finding.isEmpty()) {
       unfinished.forEach(PlannedRun::renew);

@@ -46,7 +46,7 @@ public final class Retransmissions {
   }
 
   /**
-   * Two messages that a node sends another one again and again. Immutable.
+   * Messages that a node sends another one again and again. This class finds two. Immutable.
    *
    * @param response sentences about what came back after the first message, each preceded by ". "
    */

@@ -147,6 +147,19 @@ public record Counterexamples(
     return example.ran.recording().isOnlyLate() ? described.withLateValues() : described;
   }
 
+  /**
+   * Describes a simulation with {@link EndlessRetries}. It is not shrunk, because the verdict needs
+   * both the quiet time and the fault. Only the steps judge it, so no other command repeats it.
+   */
+  StepFailure ofRetries(Outcome outcome, Finding failure) throws IOException, InterruptedException {
+    Ran ran = files.run(subject, outcome.scenario());
+    ran.recording().amend(_ -> outcome);
+    Optional<Trace> trace = Tracer.of(subject.program(), outcome);
+    files.write(outcome.scenario());
+    return ofRun(ran, failure, subject.climbCommand(), FailureNarrative.ofWritten(outcome), trace)
+        .in(outcome.scenario(), trace, List.of(), subject);
+  }
+
   /** Describes a failed run whose nodes were processes. Such a run is not shrunk. */
   public StepFailure ofProcesses(RealRun.Completed completed, Finding failure) throws IOException {
     Ran ran = files.adopt(completed.ran(), completed.directory());
@@ -156,24 +169,24 @@ public record Counterexamples(
           failure, subject, ran.outcome(), ran.transcript().apply(failure));
     }
     String command =
-        // The "test" command can't pad lines, so suggest rerunning the steps.
-        run.has(Trait.LONG_LINES)
+        // The "test" command can't pad lines or judge those retries, so suggest rerunning the
+        // steps.
+        run.has(Trait.LONG_LINES) || run.has(Trait.FINDS_ENDLESS_RETRIES)
             ? subject.climbCommand()
             : subject.command(files.write(run.scenario()));
     List<String> notes =
         run.has(Trait.SILENT)
             ? List.of(SILENCE)
             : run.has(Trait.LONG_LINES) ? List.of(LONG_LINES) : List.of();
-    return ofRun(ran, failure, command, notes);
+    List<Line> lines =
+        run.has(Trait.FINDS_ENDLESS_RETRIES)
+            ? FailureNarrative.ofWritten(ran.outcome())
+            : story(ran, failure, notes);
+    return ofRun(ran, failure, command, lines, Optional.empty());
   }
 
-  /**
-   * Describes a failed run without shrinking it, and writes its page.
-   *
-   * @param command the command that repeats the run
-   */
-  private StepFailure ofRun(Ran ran, Finding failure, String command, List<String> notes)
-      throws IOException {
+  /** Returns the settings of a run of processes, and what shows its failure. */
+  private static List<Line> story(Ran ran, Finding failure, List<String> notes) throws IOException {
     Outcome outcome = ran.outcome();
     List<Line> lines = new ArrayList<>();
     lines.add(Line.of(settings(outcome.scenario())));
@@ -188,6 +201,18 @@ public record Counterexamples(
     if (why.isEmpty() && !failure.is(FindingKind.DATA_RACE)) {
       lines.addAll(Line.exact(ran.transcript().apply(failure)));
     }
+    return lines;
+  }
+
+  /**
+   * Describes a failed run without shrinking it, and writes its page.
+   *
+   * @param command the command that repeats the run
+   */
+  private StepFailure ofRun(
+      Ran ran, Finding failure, String command, List<Line> lines, Optional<Trace> trace)
+      throws IOException {
+    Outcome outcome = ran.outcome();
     String expected = StepFailure.expected(failure.what(), subject);
     Got got = Got.of(failure, outcome, subject).append(figures(failure, outcome));
     return new StepFailure(
@@ -198,7 +223,7 @@ public record Counterexamples(
         lines,
         outcome.scenario().seed(),
         command,
-        page(ran, Optional.empty(), command, expected, got));
+        page(ran, trace, command, expected, got));
   }
 
   /**

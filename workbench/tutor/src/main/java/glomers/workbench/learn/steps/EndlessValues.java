@@ -2,7 +2,6 @@ package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.message.Answer;
 import glomers.workbench.message.Packet;
 import glomers.workbench.run.watch.Coverage;
 import glomers.workbench.scenario.NodeNames;
@@ -33,7 +32,11 @@ final class EndlessValues implements HabitCheck.Detector {
       Pattern.compile("(?<!\\d)(" + VALUES.get(0) + "|" + VALUES.get(3) + ")(?!\\d)");
 
   /** A process takes time to answer. What it sends this soon after a request counts as prompted. */
-  private static final long PROMPT_NANOS = Scenario.millis(5);
+  static final long PROMPT_NANOS = Scenario.millis(5);
+
+  private static final String IF_RETRIES =
+      "If these messages are retries, they should stop once acknowledged.";
+  static final String IF_GOSSIP = "That is fine if your nodes gossip on purpose. " + IF_RETRIES;
 
   private final List<String> nodes;
   private final Coverage coverage;
@@ -42,10 +45,7 @@ final class EndlessValues implements HabitCheck.Detector {
   private long completeAt; // the time at which all nodes first had all values
   private int count; // the number of messages that resent values after delivery was complete
   private Entry last;
-  // A late message that expects a reply, and what came back for it. Each is null until it exists.
-  private Entry request;
-  private Packet back;
-  private Answer rank = Answer.OTHER_REPLY; // only a higher rank counts as an answer
+  private Response response; // for a late message that expects a reply; null until there is one
   private long promptNanos = PROMPT_NANOS; // 0 in a simulation, where work takes no time
   private String decision = ""; // what the library did with that message
   private String latestDecision = ""; // the same for the message that was handled last
@@ -70,21 +70,12 @@ final class EndlessValues implements HabitCheck.Detector {
       last = entry;
       // This leaves the receiver at least five seconds to reply.
       boolean isLate = entry.sent() - completeAt >= Scenario.seconds(5);
-      if (request == null && isLate && packet.hasMsgId() && !packet.isReply()) {
-        request = entry;
+      if (response == null && isLate && packet.hasMsgId() && !packet.isReply()) {
+        response = new Response(entry);
       }
     }
-    if (request != null
-        && entry.sent() >= request.arrived()
-        && packet.isOn(request.packet().dest(), request.packet().src())
-        && rank.mayYieldTo(packet)) {
-      Answer next =
-          Answer.of(request.packet(), packet, entry.sent() - request.arrived() <= promptNanos);
-      if (next.isAbove(rank)) {
-        rank = next;
-        back = packet;
-        decision = latestDecision;
-      }
+    if (response != null && response.offer(entry, promptNanos)) {
+      decision = latestDecision;
     }
     coverage.delivering(packet, entry.arrived());
   }
@@ -113,19 +104,9 @@ final class EndlessValues implements HabitCheck.Detector {
     }
   }
 
-  /** Quotes the request, followed by a line about what came back. */
-  private String exchange() {
-    Packet asked = request.packet();
-    String what =
-        rank == Answer.REPLY
-            ? "replied with " + back.bodyText()
-            : "did not reply to it" + (back == null ? "" : ", but sent back " + back.bodyText());
-    return asked.text() + "\n" + asked.dest() + " " + what + "." + decision;
-  }
-
   /** Whether the quoted request failed: it got an error, or the library rejected its reply. */
   private boolean hasFailed() {
-    return (back != null && back.type().equals("error"))
+    return (response != null && response.isError())
         || (!decision.isEmpty() && !decision.contains("the reply completes"));
   }
 
@@ -140,11 +121,11 @@ final class EndlessValues implements HabitCheck.Detector {
             Locale.ROOT,
             "nodes were still exchanging values %.0f s after all values had reached all nodes. They sent"
                 + " %.1f such messages per second, for example: %s\n"
-                + "%sIf these messages are retries, they should stop once acknowledged.",
+                + "%s",
             seconds,
             count / seconds,
-            request == null ? last.packet().text() : exchange(),
-            hasFailed() ? "" : "That is fine if your nodes gossip on purpose. ");
+            response == null ? last.packet().text() : response.text() + decision,
+            hasFailed() ? IF_RETRIES : IF_GOSSIP);
     return Optional.of(new Finding(FindingKind.ENDLESS_VALUES, text));
   }
 }

@@ -3,6 +3,7 @@ package glomers.workbench.learn.steps;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.learn.steps.RealRun.Trait;
 import glomers.workbench.scenario.Challenge;
+import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.threads.races.Sharing;
 import java.util.List;
@@ -238,7 +239,9 @@ final class GlomersSteps {
                   Check.All.of(
                       new HabitCheck(
                           RealRun.of(Scenarios.quietOfThree()).with(Trait.FINDS_ENDLESS_VALUES)),
-                      check(20, Scenarios::quiet, Scenarios.quiet(6))))
+                      check(20, Scenarios::quiet, Scenarios.quiet(6)),
+                      new RetryCheck(FaultKind.ONE_WAY),
+                      new RetryCheck(FaultKind.PARTITION)))
               .about(FindingKind.NOT_QUIET)
               .beyond("which does not require nodes to stop sending"),
           new Step(

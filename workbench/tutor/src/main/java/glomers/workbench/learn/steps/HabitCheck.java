@@ -4,6 +4,7 @@ import glomers.common.node.NodeProgram;
 import glomers.workbench.cluster.NodeObserver;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.journal.Journal;
+import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,11 @@ record HabitCheck(RealRun watched) implements Check {
 
     default Optional<Finding> finding() {
       return Optional.empty();
+    }
+
+    /** Returns the outcome of the watched run, with the findings that depend on how it ended. */
+    default Outcome addTo(Outcome run) {
+      return run;
     }
   }
 

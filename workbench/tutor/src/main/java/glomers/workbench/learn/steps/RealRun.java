@@ -3,6 +3,7 @@ package glomers.workbench.learn.steps;
 import static java.util.stream.Collectors.toSet;
 
 import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.journal.Tee;
 import glomers.workbench.scenario.Scenario;
@@ -29,6 +30,8 @@ public record RealRun(
     FINDS_ECHOES,
     /** Detects values that nodes never stop sending. */
     FINDS_ENDLESS_VALUES,
+    /** Detects a value that nodes resend for ever after a fault. Nothing else fails the run. */
+    FINDS_ENDLESS_RETRIES,
     /** Starts only after other CPU-intensive runs have ended, to avoid competing with them. */
     ALONE,
     /**
@@ -76,6 +79,9 @@ public record RealRun(
     if (has(Trait.FINDS_ECHOES)) {
       return new EchoDetector(Scenarios.ECHO_VALUES);
     }
+    if (has(Trait.FINDS_ENDLESS_RETRIES)) {
+      return new EndlessRetries(scenario);
+    }
     return has(Trait.FINDS_ENDLESS_VALUES) ? new EndlessValues(scenario.nodeIds()) : entry -> {};
   }
 
@@ -95,6 +101,7 @@ public record RealRun(
     long startNanos = System.nanoTime();
     HabitCheck.Detector habits = detector();
     CounterexampleFiles.Ran ran = files.run(subject, this, Tee.of(habits, observer));
+    ran.recording().amend(habits::addTo);
     return new Completed(this, ran, habits.finding(), directory, System.nanoTime() - startNanos);
   }
 
@@ -112,7 +119,9 @@ public record RealRun(
 
     /** Returns the finding that fails the step, or empty if the run passes. */
     public Optional<Finding> failure(StepJudge judge) {
-      return judge.against(ran.outcome());
+      return run.has(Trait.FINDS_ENDLESS_RETRIES)
+          ? EndlessRetries.in(ran.outcome(), FindingKind.NOT_QUIET)
+          : judge.against(ran.outcome());
     }
 
     /** Returns the findings that are shown only as advice, such as wasteful messaging patterns. */

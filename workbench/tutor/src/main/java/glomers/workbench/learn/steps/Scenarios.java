@@ -241,6 +241,28 @@ public final class Scenarios {
     return toFirstNode(3, EndlessValues.VALUES).seconds(7).latency(50).build();
   }
 
+  /**
+   * Three nodes get some values, and have time to become quiet. Then n0 gets one more value while
+   * it hears nothing from its peers, for longer than a usual interval between two attempts.
+   *
+   * @param pause the seconds before the fault
+   * @param rest the seconds from the fault's end to the recovery
+   */
+  static Scenario lateFault(FaultKind kind, int pause, int rest) {
+    List<Long> values = EndlessRetries.VALUES;
+    List<ScheduledOperation> operations =
+        new ArrayList<>(toFirstNode(3, values.subList(0, 3)).build().schedule().invocations());
+    operations.add(
+        ScheduledOperation.broadcast(Scenario.seconds(pause) + GAP, "n0", values.getLast()));
+    Fault cut =
+        kind == FaultKind.PARTITION
+            ? cutOff(1, 3)
+            : Fault.cut(kind, List.of(new Link("n1", "n0"), new Link("n2", "n0")));
+    ScheduledFault fault =
+        new ScheduledFault(Scenario.seconds(pause), Scenario.seconds(pause + 5), cut);
+    return written(3, operations, List.of(fault)).seconds(pause + 5 + rest).latency(50).build();
+  }
+
   /** Now and then, an answer takes longer than a program may expect: more than a second. */
   private static long latency(long seed) {
     return seed % 8 == 6 ? SLOW_MILLIS : seed % 4 == 0 ? 50 : 80;
