@@ -50,6 +50,7 @@ class NodeArchiveIT {
     prepare("my 3e", 6);
     assertThat(loadedClasses("my 3e")).contains(ARCHIVED);
 
+    Files.delete(directory.resolve("my 3e/lib/common.jar")); // an update keeps a current jar
     run(GLOMERS, "new", "--update", "my 3e");
     assertStartsFromTheJdksArchive("my 3e");
     prepare("my 3e", 6);

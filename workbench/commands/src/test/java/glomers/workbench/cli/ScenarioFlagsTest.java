@@ -59,7 +59,7 @@ class ScenarioFlagsTest {
                 "--node-count 3 --time-limit 2 --rate 20 --concurrency 2n --latency 7"
                     + " --latency-dist uniform --topology line --nemesis loss,pause"
                     + " --nemesis-interval 1 --repeat-values --availability total --strict --seed"
-                    + " 9")
+                    + " 9 --topology-delay 5")
             .over(DRAWN);
     assertThat(changed)
         .isEqualTo(
@@ -71,6 +71,7 @@ class ScenarioFlagsTest {
                 .latency(7, Latency.Distribution.UNIFORM)
                 .topology(Topology.LINE)
                 .faults(FaultKind.LOSS, FaultKind.PAUSE)
+                .topologyDelay(Scenario.millis(5))
                 .interval(1)
                 .repeatValues(Scenario.REPEAT_SHARE)
                 .availability(1)

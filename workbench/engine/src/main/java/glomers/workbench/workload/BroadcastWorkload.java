@@ -147,13 +147,17 @@ public final class BroadcastWorkload {
    */
   public static Optional<String> expectedCutOff(Scenario scenario) {
     double seconds = MAX_OPERATIONS / scenario.rate();
-    String text =
-        "a test has at most %d operations, so if the nodes keep up with the rate, clients will send"
-            + " no requests after about %.3f s. Lower --rate or --time-limit to avoid that";
-    return scenario.schedule().operations().isEmpty()
-            && Scenario.seconds(seconds) < scenario.timeLimitNanos()
-        ? Optional.of(String.format(Locale.ROOT, text, MAX_OPERATIONS, seconds))
-        : Optional.empty();
+    if (!scenario.schedule().operations().isEmpty()
+        || Scenario.seconds(seconds) >= scenario.timeLimitNanos()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        String.format(
+            Locale.ROOT,
+            "a test has at most %d operations, so if the nodes keep up with the rate, clients will send"
+                + " no requests after about %.3f s. Lower --rate or --time-limit to avoid that",
+            MAX_OPERATIONS,
+            seconds));
   }
 
   /** The number of operations that have ended. */

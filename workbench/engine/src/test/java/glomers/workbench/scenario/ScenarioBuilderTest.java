@@ -18,6 +18,7 @@ class ScenarioBuilderTest {
           .concurrency(6)
           .latency(30, Latency.Distribution.UNIFORM)
           .topology(Topology.LINE)
+          .topologyDelay(1_000_000_000)
           .interval(2)
           .repeatValues(0.5)
           .availability(0.75)
