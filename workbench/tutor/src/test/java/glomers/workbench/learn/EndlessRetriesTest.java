@@ -28,59 +28,61 @@ class EndlessRetriesTest {
   /**
    * Has an outbox for each peer. The blanks are what it acknowledges, and what else a tick does.
    */
-  private static final String PROGRAM =
-      """
-      import glomers.common.node.*;
-      import glomers.common.protocol.Body;
-      import glomers.common.protocol.Body.*;
-      import java.time.Duration;
-      import java.util.*;
+  private static String source(String acknowledged, int millis, String more) {
+    return """
+    import glomers.common.node.*;
+    import glomers.common.protocol.Body;
+    import glomers.common.protocol.Body.*;
+    import java.time.Duration;
+    import java.util.*;
 
-      public final class Mine implements NodeProgram {
-        record Gossip(List<Long> values) implements Body {}
-        record Ack(List<Long> values) implements Body {}
-        record Other(List<Long> numbers) implements Body {}
+    public final class Mine implements NodeProgram {
+      record Gossip(List<Long> values) implements Body {}
+      record Ack(List<Long> values) implements Body {}
+      record Other(List<Long> numbers) implements Body {}
 
-        final SequencedSet<Long> seen = new LinkedHashSet<>();
-        final Map<String, Set<Long>> outbox = new TreeMap<>();
-        Node node;
-        int waited; // the ticks at which a peer has owed an acknowledgement, in a row
-        int ticksSinceTrouble = -1;
+      final SequencedSet<Long> seen = new LinkedHashSet<>();
+      final Map<String, Set<Long>> outbox = new TreeMap<>();
+      Node node;
+      int waited; // the ticks at which a peer has owed an acknowledgement, in a row
+      int ticksSinceTrouble = -1;
 
-        public String name() { return "mine"; }
+      public String name() { return "mine"; }
 
-        public void start(Node node, List<String> args) {
-          this.node = node;
-          node.on(Topology.class, it -> node.reply(it, new TopologyOk()));
-          node.on(Read.class, it -> node.reply(it, new ReadOk(List.copyOf(seen))));
-          node.on(Broadcast.class, it -> {
-            seen.add(it.body().message());
-            node.peers().forEach(peer -> outbox.computeIfAbsent(peer, _ -> new TreeSet<>()).add(it.body().message()));
-            node.reply(it, new BroadcastOk());
-          });
-          node.on(Gossip.class, it -> {
-            List<Long> all = it.body().values();
-            List<Long> fresh = all.stream().filter(seen::add).toList();
-            node.send(it.src(), new Ack(%s));
-          });
-          node.on(Ack.class, it -> outbox.get(it.src()).removeAll(it.body().values()));
-          node.on(Other.class, it -> {});
-          node.every(Duration.ofMillis(%s), this::tick);
-        }
-
-        void tick() {
-          outbox.forEach((peer, owed) -> { if (!owed.isEmpty()) node.send(peer, new Gossip(List.copyOf(owed))); });
-          waited = outbox.values().stream().allMatch(Set::isEmpty) ? 0 : waited + 1;
-          ticksSinceTrouble += ticksSinceTrouble >= 0 || waited > 8 ? 1 : 0;
-          boolean hadTrouble = ticksSinceTrouble >= 0;
-          if (!seen.isEmpty()) { %s; }
-        }
-
-        void tell(Collection<Long> numbers) {
-          node.peers().forEach(peer -> node.send(peer, new Other(List.copyOf(numbers))));
-        }
+      public void start(Node node, List<String> args) {
+        this.node = node;
+        node.on(Topology.class, it -> node.reply(it, new TopologyOk()));
+        node.on(Read.class, it -> node.reply(it, new ReadOk(List.copyOf(seen))));
+        node.on(Broadcast.class, it -> {
+          seen.add(it.body().message());
+          node.peers().forEach(peer -> outbox.computeIfAbsent(peer, _ -> new TreeSet<>()).add(it.body().message()));
+          node.reply(it, new BroadcastOk());
+        });
+        node.on(Gossip.class, it -> {
+          List<Long> all = it.body().values();
+          List<Long> fresh = all.stream().filter(seen::add).toList();
+          node.send(it.src(), new Ack(%s));
+        });
+        node.on(Ack.class, it -> outbox.get(it.src()).removeAll(it.body().values()));
+        node.on(Other.class, it -> {});
+        node.every(Duration.ofMillis(%s), this::tick);
       }
-      """;
+
+      void tick() {
+        outbox.forEach((peer, owed) -> { if (!owed.isEmpty()) node.send(peer, new Gossip(List.copyOf(owed))); });
+        waited = outbox.values().stream().allMatch(Set::isEmpty) ? 0 : waited + 1;
+        ticksSinceTrouble += ticksSinceTrouble >= 0 || waited > 8 ? 1 : 0;
+        boolean hadTrouble = ticksSinceTrouble >= 0;
+        if (!seen.isEmpty()) { %s; }
+      }
+
+      void tell(Collection<Long> numbers) {
+        node.peers().forEach(peer -> node.send(peer, new Other(List.copyOf(numbers))));
+      }
+    }
+    """
+        .formatted(acknowledged, millis, more);
+  }
 
   @TempDir private Path directory;
 
@@ -141,7 +143,7 @@ class EndlessRetriesTest {
   }
 
   private Subject program(String acknowledged, int millis, String more) throws Exception {
-    return Subjects.compiled(directory, PROGRAM.formatted(acknowledged, millis, more));
+    return Subjects.compiled(directory, source(acknowledged, millis, more));
   }
 
   /** Leaves out the step's seeds, and its run without a fault. */

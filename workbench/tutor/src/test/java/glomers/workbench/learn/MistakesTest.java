@@ -80,9 +80,14 @@ class MistakesTest {
   @Tag("slow")
   @TestFactory
   List<DynamicTest> a_process_stops_at_its_step() {
-    return Overlapping.tests(
-        processRows().toList(),
-        row -> assertClimb(row, Files.createTempDirectory(directory, "climb")));
+    // A crashed node must restart in time, so it must not compete with the first family's starts.
+    return Stream.of(Catalogue.MISTAKEN_PY, Catalogue.CRASHING_PY)
+        .map(family ->
+            Overlapping.tests(
+                family.rows().toList(),
+                row -> assertClimb(row, Files.createTempDirectory(directory, "climb"))))
+        .flatMap(List::stream)
+        .toList();
   }
 
   @Test
