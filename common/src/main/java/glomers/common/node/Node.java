@@ -27,7 +27,7 @@ public final class Node {
 
   /**
    * Registers the handler for requests of a type: a predefined one, or a record of the program's
-   * own (see {@link Body}).
+   * own (see {@link Body}). The handler for a sealed interface gets each of its records.
    */
   public <B extends Body> void on(Class<B> type, Handler<B> handler) {
     runtime.on(type, handler);

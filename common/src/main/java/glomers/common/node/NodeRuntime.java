@@ -10,10 +10,13 @@ import glomers.common.protocol.MessageCodec;
 import glomers.common.protocol.RecordMapper;
 import glomers.common.protocol.Unbound;
 import glomers.common.protocol.Unreadable;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -34,10 +37,10 @@ public final class NodeRuntime {
   /** The cluster's membership. All fields are empty until the {@code init} message arrives. */
   record Cluster(String id, List<String> nodeIds, List<String> peers) {}
 
-  private record Registration<B extends Body>(Class<B> type, Handler<B> handler) {
+  private record Registration<B extends Body>(Class<? extends B> type, Handler<B> handler) {
     void handle(Request<Body> request, Body body) throws Exception {
       handler.handle(
-          new Request<>(request.src(), request.dest(), request.msgId(), type.cast(body)));
+          new Request<B>(request.src(), request.dest(), request.msgId(), type.cast(body)));
     }
   }
 
@@ -77,6 +80,25 @@ public final class NodeRuntime {
   }
 
   <B extends Body> void on(Class<B> type, Handler<B> handler) {
+    for (Class<?> record : recordsOf(type)) {
+      register(record.asSubclass(type), handler);
+    }
+  }
+
+  /** Returns a record itself, or the records that a sealed interface permits, each once. */
+  private static Set<Class<?>> recordsOf(Class<?> type) {
+    Set<Class<?>> records = new LinkedHashSet<>();
+    if (type.isInterface() && type.isSealed()) {
+      for (Class<?> permitted : type.getPermittedSubclasses()) {
+        records.addAll(recordsOf(permitted));
+      }
+    } else {
+      records.add(type);
+    }
+    return records;
+  }
+
+  private <B extends Body> void register(Class<? extends B> type, Handler<B> handler) {
     String name = MessageCodec.typeOf(type);
     if (type == Init.class) {
       throw new IllegalArgumentException(
@@ -135,9 +157,9 @@ public final class NodeRuntime {
       return;
     }
     if (!initialized()) {
-      List<String> peers =
-          init.nodeIds().stream().filter(peer -> !peer.equals(init.nodeId())).toList();
-      cluster = new Cluster(init.nodeId(), init.nodeIds(), peers);
+      List<String> peers = new ArrayList<>(init.nodeIds());
+      peers.removeAll(List.of(init.nodeId()));
+      cluster = new Cluster(init.nodeId(), init.nodeIds(), List.copyOf(peers));
     }
     reply(request, new InitOk());
     startPeriodicTasks();

@@ -27,4 +27,9 @@ public final class RpcException extends Exception {
   public int code() {
     return code;
   }
+
+  /** Whether no reply arrived in time, or the peer itself reported a timeout. */
+  public boolean isTimeout() {
+    return code == ErrorCode.TIMEOUT.code();
+  }
 }

@@ -57,6 +57,27 @@ class OwnMessageNodeTest {
     assertThat(handled).containsExactly(request, request);
   }
 
+  private sealed interface Wire extends Body {}
+
+  private sealed interface Control extends Wire {}
+
+  private record Push(long value) implements Wire {}
+
+  private record Ping() implements Wire, Control {}
+
+  private record Pong() implements Control {}
+
+  @Test
+  void the_handler_for_a_sealed_interface_gets_each_of_its_records() {
+    node.on(Wire.class, request -> handled.add(request.body()));
+    List<Wire> all = List.of(new Push(7), new Ping(), new Pong());
+    all.forEach(body -> runtime.receive(Message.send("n1", "n0", body)));
+    assertThat(handled).isEqualTo(all);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> node.on(Pong.class, _ -> {}))
+        .withMessage("Pong already has a handler");
+  }
+
   @Test
   void a_record_is_bound_to_the_handlers_class_and_not_to_the_senders() {
     node.on(Gossip.class, request -> handled.add(request.body()));

@@ -285,6 +285,7 @@ class RpcTest {
     assertThat(answers).isEmpty();
     assertThat(failures).hasSize(1);
     assertThat(failures.get(0).code()).isEqualTo(code.code());
+    assertThat(failures.get(0).isTimeout()).isEqualTo(code == ErrorCode.TIMEOUT);
     assertThat(failures.get(0)).hasMessage("error " + code.code() + ": " + text);
     assertThat(runtime.pendingRpcs()).isZero();
     assertThat(environment.pendingTimers()).isZero();
