@@ -146,6 +146,41 @@ class NewProjectIT {
     assertThat(lock.resolveSibling("me@home")).as("where the lock of Emacs leads").doesNotExist();
   }
 
+  @Test
+  void a_compact_source_file_is_copied_into_a_project_whose_tests_pass_and_whose_script_starts_it()
+      throws Exception {
+    Files.writeString(
+        Files.createDirectory(directory.resolve("compact")).resolve("Mine.java"),
+        """
+        import glomers.common.node.*;
+        import glomers.common.protocol.Body.*;
+
+        final Set<Long> values = ConcurrentHashMap.newKeySet();
+
+        class Program implements NodeProgram {
+          public String name() { return "mine"; }
+
+          public void start(Node node, List<String> args) {
+            node.on(Topology.class, it -> node.reply(it, new TopologyOk()));
+            node.on(Read.class, it -> node.reply(it, new ReadOk(List.copyOf(values))));
+            node.on(Broadcast.class, it -> {
+              values.add(it.body().message());
+              node.reply(it, new BroadcastOk());
+            });
+          }
+        }
+
+        void main(String[] args) { glomers.common.io.StdioNode.main(Program::new, args); }
+        """);
+    assertThat(CommandRun.of(directory, "new", "3a", "copy", "--from", "compact").status())
+        .isZero();
+    Path project = directory.resolve("copy");
+    Run tests = maven("verify", project);
+    assertThat(tests.output).contains("Tests run: 6, Failures: 0, Errors: 0");
+    Executables.make(project.resolve("node"));
+    assertThat(start(project)).isEqualTo(new Run(0, ""));
+  }
+
   private void assertAdviceHelps(Path project, String problem) throws Exception {
     Run refused = start(project);
     assertThat(refused.output).contains(problem + ". Run: ");

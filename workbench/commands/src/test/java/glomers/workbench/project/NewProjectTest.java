@@ -151,7 +151,7 @@ class NewProjectTest {
     assertThat(next.resolve("src/test/java/my/own/MineTest.java"))
         .content(StandardCharsets.UTF_8)
         .startsWith("package my.own;\n")
-        .contains("class MineTest", "(Mine.class)");
+        .contains("class MineTest", "ProjectClimb.of(getClass())");
     assertThat(next.resolve("README.md"))
         .content(StandardCharsets.UTF_8)
         .contains("challenge 3b", "new 3c");

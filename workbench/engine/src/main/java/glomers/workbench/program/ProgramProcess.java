@@ -27,6 +27,8 @@ public final class ProgramProcess {
           "-Xms32m",
           "-Xmn4m",
           "-XX:TieredStopAtLevel=1",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:ArchiveRelocationMode=0",
           "-XX:-UsePerfData");
 
   /** Matches the lines in which a script from {@code new} names its class and that class's file. */
@@ -92,31 +94,30 @@ public final class ProgramProcess {
   }
 
   private static List<String> java(Path classes, LoadedProgram program) throws ProgramException {
-    requireMain(program);
     List<String> command = new ArrayList<>();
     command.add(JAVA.toString());
     command.addAll(OPTIONS);
     command.addAll(
         List.of(
-            "-cp", classes + File.pathSeparator + NodeClassPath.classPath(), program.className()));
+            "-cp", classes + File.pathSeparator + NodeClassPath.classPath(), mainClass(program)));
     return List.copyOf(command);
   }
 
   /**
-   * Checks that a program runs as a process.
+   * Returns the class that runs a program as a process.
    *
    * @throws ProgramException if it has no {@code main}
    */
-  public static void requireMain(LoadedProgram program) throws ProgramException {
-    if (!program.hasMain()) {
-      throw new ProgramException(
-          program.className()
-              + " can't run as a process. It needs:\n"
-              + "  public static void main(String[] args) {\n"
-              + "    glomers.common.io.StdioNode.main("
-              + program.className()
-              + "::new, args);\n"
-              + "  }");
-    }
+  public static String mainClass(LoadedProgram program) throws ProgramException {
+    String error =
+        """
+        %s can't run as a process. It needs:
+          static void main(String[] args) {
+            glomers.common.io.StdioNode.main(%<s::new, args);
+          }\
+        """;
+    return program
+        .mainClass()
+        .orElseThrow(() -> new ProgramException(error.formatted(program.className())));
   }
 }

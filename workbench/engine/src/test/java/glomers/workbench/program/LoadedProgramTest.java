@@ -32,19 +32,14 @@ class LoadedProgramTest {
             + " may implement NodeProgram, but several do: Mine, Other");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"private Mine() {}", "public Mine(int number) {}"})
-  void it_needs_a_public_constructor_without_parameters(String constructor) {
-    assertError(
-        Source.program("", constructor),
-        "Mine must be public and have a public no-argument constructor");
-  }
-
   @Test
-  void it_must_be_public() {
+  void it_needs_a_constructor_without_parameters_and_is_named_as_in_the_source() {
     assertError(
-        Source.program("", "static int count = 1;").replace("public final class", "final class"),
-        "Mine must be public and have a public no-argument constructor");
+        "class Mine { abstract static class Base implements glomers.common.node.NodeProgram {"
+            + " public String name() { return null; }"
+            + " public void start(glomers.common.node.Node node, java.util.List<String> args) {} }"
+            + " static class Program extends Base { Program(int number) {} } }",
+        "Mine.Program must have a constructor without parameters");
   }
 
   @Test

@@ -194,8 +194,7 @@ final class DecisiveLineFinder {
   /**
    * Returns the effects to try altering in replays, omitting most repeats. The latest come first,
    * because altering an early effect often avoids the loss by accident, for example by delaying a
-   * message until a partition heals. The {@code hasNext} checks of loops are excluded, because
-   * reversing them also causes accidental fixes.
+   * message until a partition heals.
    */
   private List<Effect> candidates(Predicate<Effect> isRelevant) {
     int lastLoss =
@@ -209,12 +208,8 @@ final class DecisiveLineFinder {
     Set<List<Object>> occurrences = new LinkedHashSet<>();
     List<Effect> candidates = new ArrayList<>();
     for (Effect effect : effects) {
-      boolean isLoop =
-          effect.action() instanceof Action.Condition condition
-              && condition.point().isIteratorCheck();
       if (effect.occurrence().isPresent()
           && effect.location().isKnown()
-          && !isLoop
           && isRelevant.test(effect)
           && occurrences.add(List.of(effect.node(), effect.occurrence().get()))) {
         Object site = effect.occurrence().get().site();

@@ -394,11 +394,7 @@ final class KeyEventSelector {
   Optional<Effect> lastCondition(Execution execution, Optional<Effect> before) {
     int end = before.map(Effect::id).orElse(Integer.MAX_VALUE);
     Predicate<Effect> isCondition =
-        effect ->
-            effect.id() < end
-                && (effect.action() instanceof Action.Condition condition
-                    ? !condition.point().isIteratorCheck()
-                    : effect.isNoOp());
+        effect -> effect.id() < end && (effect.is(Action.Condition.class) || effect.isNoOp());
     return last(execution.effects, isCondition.and(this::concernsLackingNode))
         .or(() -> last(execution.effects, isCondition));
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The state of a node from its start until it crashes: the program's instance and static fields,
@@ -82,7 +83,10 @@ final class NodeState {
     Map<String, Snapshot> before = fields;
     lastCopier = new SnapshotCopier(program);
     fields = new LinkedHashMap<>();
-    copy(program.getClass(), program);
+    // In a compact source file, the fields may belong to the instance that encloses the program.
+    for (Object owner = program; owner != null; owner = enclosingInstance(owner)) {
+      copy(owner.getClass(), owner);
+    }
     for (Class<?> type : classes) {
       if (type.getClassLoader() == program.getClass().getClassLoader() && !type.isEnum()) {
         copy(type, null);
@@ -110,6 +114,14 @@ final class NodeState {
     return changes;
   }
 
+  private static Object enclosingInstance(Object inner) {
+    return Stream.of(inner.getClass().getDeclaredFields())
+        .filter(it -> it.isSynthetic() && it.getName().startsWith("this$") && it.trySetAccessible())
+        .findFirst()
+        .map(it -> SnapshotCopier.valueOf(it, inner))
+        .orElse(null);
+  }
+
   /** Copies the fields of an object, or the static fields of a class if the object is null. */
   private void copy(Class<?> type, Object object) {
     for (Field field : SnapshotCopier.fieldsOf(type)) {
@@ -119,7 +131,8 @@ final class NodeState {
               : object != null;
       if (isIncluded && field.getType() != Node.class && field.getType() != Disk.class) {
         String name =
-            (type == program.getClass() ? "" : type.getSimpleName() + ".") + field.getName();
+            (object != null || type == program.getClass() ? "" : type.getSimpleName() + ".")
+                + field.getName();
         fields.put(name, lastCopier.copy(SnapshotCopier.valueOf(field, object), name));
       }
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -174,6 +175,24 @@ final class ReadTracker {
     return left != null && right != null && isSimpleValue(left) && isSimpleValue(right)
         ? " (" + text(left) + " vs " + text(right) + ")"
         : "";
+  }
+
+  /**
+   * Names the type of an error or a record that did not match a pattern, because the code does not
+   * show, for example, whether the error is wrapped. Empty for other objects.
+   */
+  static String typeOf(Object tested) {
+    if (!(tested instanceof Throwable || tested instanceof Record)) {
+      return "";
+    }
+    // The library's wrapper is a private subclass, whose name would mean nothing to the user.
+    Class<?> type =
+        tested instanceof CompletionException ? CompletionException.class : tested.getClass();
+    return " (the object's type is " + type.getSimpleName() + ")";
+  }
+
+  static String valueOrType(Object tested) {
+    return isSimpleValue(tested) ? " (the value is " + text(tested) + ")" : typeOf(tested);
   }
 
   private int[] lastWrite(Object owner, String field) {

@@ -14,6 +14,7 @@ import glomers.workbench.instrumentation.Probe;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
+import glomers.workbench.program.Condition;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
@@ -95,16 +96,30 @@ final class Replay implements NodeObserver {
 
   /** Counts an execution of the probe with this id, and looks it up. Aborts after too many. */
   ProbePoint countProbe(int point) {
-    if (++work > maxWork) {
-      loop.stop();
-      throw ProgramGuard.crashed();
-    }
+    count();
     return point(point);
   }
 
   /** Returns the probe point with the given id, without counting it towards the work limit. */
   ProbePoint point(int id) {
     return program.points().get(id);
+  }
+
+  /** Like {@link #countProbe}, for a condition. */
+  Condition countCondition(int id) {
+    count();
+    return condition(id);
+  }
+
+  Condition condition(int id) {
+    return program.conditions().get(id);
+  }
+
+  private void count() {
+    if (++work > maxWork) {
+      loop.stop();
+      throw ProgramGuard.crashed();
+    }
   }
 
   @Override

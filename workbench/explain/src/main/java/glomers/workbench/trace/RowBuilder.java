@@ -80,19 +80,28 @@ final class RowBuilder {
     if (ending.isEmpty() && rows.isEmpty() && selector.round.isPresent()) {
       ending = execution.method == null ? "none of the program's code runs" : NO_CHANGE;
     }
-    if (!ending.isEmpty()
-        && rows.stream().noneMatch(row -> end.isKnown() && row.location().equals(end))) {
+    boolean hasRow = end.isKnown() && rows.stream().anyMatch(row -> row.location().equals(end));
+    if (!ending.isEmpty() && (!hasRow || takesCaseAt(end))) {
       rows.add(new Row(end, ending, List.of(), Rank.VALUE, false));
     }
     return rows;
   }
 
+  /** The row of a case does not tell what the case's code does, even if they share a line. */
+  private boolean takesCaseAt(SourceLocation line) {
+    return execution.effects.stream().anyMatch(it -> it.location().equals(line) && isCase(it));
+  }
+
+  private static boolean isCase(Effect effect) {
+    return effect.action() instanceof Action.Condition condition && condition.source().isCase();
+  }
+
   private boolean isShown(Effect effect) {
     if (effect.id() == markedId || selector.isKey(effect)) {
       return true;
-    } else if (effect.action() instanceof Action.Condition condition) {
+    } else if (effect.is(Action.Condition.class)) {
       // Hide a condition such as `if (set.add(x))` when its state change already shows the outcome.
-      return descriptions.of(condition).isPresent() && !sharesLineWith(effect, Action.Change.class);
+      return !sharesLineWith(effect, Action.Change.class);
     } else if (effect.action() instanceof Action.Lookup lookup) {
       return lookup.isNoOp() || !sharesLineWith(effect, Action.Condition.class);
     }
@@ -153,11 +162,11 @@ final class RowBuilder {
     List<Boolean> outcomes = new ArrayList<>();
     for (Effect effect : execution.effects) {
       if (effect.action() instanceof Action.Condition other
-          && other.point().equals(condition.point())) {
-        outcomes.add(descriptions.isTrue(other));
+          && other.source().equals(condition.source())) {
+        outcomes.add(other.isTrue());
       }
     }
-    int same = Collections.frequency(outcomes, descriptions.isTrue(condition));
+    int same = Collections.frequency(outcomes, condition.isTrue());
     return same < outcomes.size() ? ", " + same + " of " + outcomes.size() + " times" : "";
   }
 
@@ -205,6 +214,8 @@ final class RowBuilder {
       return Rank.ASIDE; // the change only stores a timer or is part of logging, so it ranks last
     } else if (descriptions.isNextTick(effect) || execution.event.kind() == Kind.START) {
       return Rank.ASIDE;
+    } else if (isCase(effect)) {
+      return Rank.ASIDE; // the rows that follow show which case ran
     }
     boolean isContext =
         Stream.of(Action.Condition.class, Action.Change.class, Action.SetTimer.class)

@@ -314,6 +314,7 @@ class TracerTest {
     String forgets =
         PROGRAM
             .replace("node.peers().forEach(peer -> outbox.values.add(value));", "keep(value);")
+            .replace("make(value);", "")
             .replace("private void make(", helper);
     Trace trace = trace(compiled(other, forgets), "none", "cut 0.4").orElseThrow();
     assertThat(trace.mark()).isEmpty();
@@ -377,7 +378,7 @@ class TracerTest {
     LoadedProgram copy =
         LoadedProgram.load(
             new Compiled(
-                whole.project(), whole.classes(), List.of(), broken, List.of(), whole.words()));
+                whole.project(), whole.classes(), List.of(), broken, List.of(), whole.marked()));
     assertThat(trace(copy, "clears", "cut 0.4").orElseThrow().lines(80))
         .containsExactly("No trace: tracing failed with NullPointerException.");
   }

@@ -1,6 +1,5 @@
 package glomers.workbench.learn;
 
-import glomers.common.node.NodeProgram;
 import glomers.workbench.cluster.CopiedLog;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.finding.Finding;
@@ -49,11 +48,11 @@ public final class ProjectClimb {
   /**
    * The steps to the challenge in a project's {@code pom.xml}.
    *
-   * @param program a class of the project
+   * @param member any class of the project, or of its tests
    * @param skipped the names of steps that ask for more than the challenge, such as {@code faults}
    */
-  public static ProjectClimb of(Class<? extends NodeProgram> program, String... skipped) {
-    return new ProjectClimb(projectOf(program), List.of(skipped));
+  public static ProjectClimb of(Class<?> member, String... skipped) {
+    return new ProjectClimb(projectOf(member), List.of(skipped));
   }
 
   /** The result of a step, as one row of a test. Immutable. */

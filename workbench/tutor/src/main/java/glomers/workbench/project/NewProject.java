@@ -74,7 +74,7 @@ public final class NewProject {
     String source =
         Template.named("BroadcastNode.java")
             .fill(Map.of("task", task(challenge), "others", others));
-    return write(CLASS, Map.of(JavaProject.source(CLASS), source), Optional.empty());
+    return write(CLASS, CLASS, Map.of(JavaProject.source(CLASS), source), Optional.empty());
   }
 
   /**
@@ -87,17 +87,18 @@ public final class NewProject {
    */
   public List<Path> makeFrom(JavaProject other) throws ProgramException {
     LoadedProgram program = ProgramCompiler.load(other, other.directory().toString());
-    ProgramProcess.requireMain(program);
+    String main = ProgramProcess.mainClass(program);
     Map<Path, String> sources = new LinkedHashMap<>();
     for (SourceFile source : other.read()) {
       sources.put(other.relative(source.path()), withThisChallenge(source.text()));
     }
-    return write(program.className(), sources, Optional.of(other).filter(JavaProject::hasLibrary));
+    return write(
+        program.topLevelClass(), main, sources, Optional.of(other).filter(JavaProject::hasLibrary));
   }
 
   /** Like {@link #make}, but starts from a copy of one of our programs. */
   public List<Path> makeFrom(OurProgram ours) throws ProgramException {
-    return write(CLASS, OurSource.of(ours, workbook, task(challenge)), Optional.empty());
+    return write(CLASS, CLASS, OurSource.of(ours, workbook, task(challenge)), Optional.empty());
   }
 
   /**
@@ -168,7 +169,7 @@ public final class NewProject {
    * Writes the project. The tests and the POM are those of {@code original}, or else the templates.
    */
   private List<Path> write(
-      String className, Map<Path, String> sources, Optional<JavaProject> original)
+      String className, String mainClass, Map<Path, String> sources, Optional<JavaProject> original)
       throws ProgramException {
     requireEmpty();
     Library library = Library.of(workbook);
@@ -192,7 +193,7 @@ public final class NewProject {
       files.put(
           POM, Library.withUrl(Template.named("pom.xml").fill(forXml), directory).getBytes(UTF_8));
     }
-    files.put(Path.of("node"), fill("node", mapped(values, RepeatCommand::quoted)));
+    files.put(Path.of("node"), fill("node", Map.of("class", RepeatCommand.quoted(mainClass))));
     files.put(Path.of("README.md"), fill("README.md", values));
     files.put(Path.of(".gitignore"), fill("gitignore", values));
     try (Draft draft = Draft.of(directory)) {

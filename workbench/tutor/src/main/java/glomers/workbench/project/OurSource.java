@@ -17,7 +17,7 @@ final class OurSource {
   private static final String MAIN =
       """
 
-        public static void main(String[] args) {
+        static void main(String[] args) {
           StdioNode.main(BroadcastNode::new, args);
         }
       }
@@ -47,7 +47,8 @@ final class OurSource {
         text = withDefault(withTask(text, task), ours.args());
         text = text.replaceFirst("(String name\\(\\) \\{\\s+return )\".*\"", "$1\"broadcast\"");
         text = text.replaceFirst("\"[\\w-]+ takes no arguments", "name() + \" takes no arguments");
-        files.put(JavaProject.source(NewProject.CLASS), program.hasMain() ? text : withMain(text));
+        files.put(
+            JavaProject.source(NewProject.CLASS), text.contains(" main(") ? text : withMain(text));
       } else if (!name.equals("Main")) { // a reader may have added classes to a part
         files.put(JavaProject.source("broadcast." + name), text);
       }

@@ -31,7 +31,8 @@ public record ProjectUpdate(Path directory) {
           "earlier/node-3.txt",
           "earlier/node-4.txt");
 
-  private static final List<String> TESTS = List.of("Test.java", "earlier/Test-1.txt");
+  private static final List<String> TESTS =
+      List.of("Test.java", "earlier/Test-1.txt", "earlier/Test-2.txt");
 
   /**
    * Updates the project, and returns lines that tell the user what was done.

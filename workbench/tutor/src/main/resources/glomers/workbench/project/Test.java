@@ -12,7 +12,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class {{simpleClass}}Test {
-  private final ProjectClimb climb = ProjectClimb.of({{simpleClass}}.class);
+  private final ProjectClimb climb = ProjectClimb.of(getClass());
 
   /**
    * Runs the steps for the program's challenge, as {@code ./glomers learn} does. A step that fails
