@@ -189,6 +189,7 @@ final class SharedAccesses {
   private static boolean isAtomic(ControlledThread current, LibraryCall call) {
     return !current.isAlone()
         && (call.receiver() instanceof PrintStream
+            || call.effects().owner().equals("java/lang/IO")
             || call.operands().stream().anyMatch(operand -> holdsLock(call, operand)));
   }
 

@@ -92,9 +92,16 @@ class SharedReadsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"printf(\"%s\", values)", "println(values)", "print(values)"})
+  @ValueSource(
+      strings = {
+        "System.err.printf(\"%s\", values)",
+        "System.err.println(values)",
+        "System.err.print(values)",
+        "IO.println(values)",
+        "IO.print(values)"
+      })
   void printing_a_collection_reads_it(String call) throws Exception {
-    String change = "synchronized (this) { change(value); } System.err." + call + ";";
+    String change = "synchronized (this) { change(value); } " + call + ";";
     assertThat(program(change, "copy()").races(directory)).hasSize(1);
   }
 
