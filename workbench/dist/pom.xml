@@ -125,7 +125,7 @@
                 <delete dir="${project.build.directory}/runtime" quiet="true"/>
                 <delete file="${project.basedir}/../../target/glomers-${revision}-${platform}-${os.arch}.tar.gz" quiet="true"/>
                 <exec executable="${java.home}/bin/jlink" failonerror="false" failifexecutionfails="false">
-                  <arg line="--add-modules java.base,java.logging,java.management,java.sql,java.xml,jdk.compiler,jdk.httpserver,jdk.management,jdk.unsupported,jdk.zipfs"/>
+                  <arg line="--add-modules java.base,java.logging,java.management,java.sql,java.xml,jdk.compiler,jdk.httpserver,jdk.jcmd,jdk.management,jdk.unsupported,jdk.zipfs"/>
                   <arg line="--strip-java-debug-attributes --no-header-files --no-man-pages --compress=zip-6"/>
                   <arg value="--output"/>
                   <arg value="${project.build.directory}/runtime"/>

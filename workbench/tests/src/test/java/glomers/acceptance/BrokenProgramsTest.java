@@ -66,6 +66,20 @@ class BrokenProgramsTest {
     assertThat(run.status()).isOne();
   }
 
+  @Tag("slow")
+  @Test
+  void a_virtual_thread_that_waits_for_ever_is_shown_with_its_line() throws Exception {
+    write(SET, "");
+    Path source = directory.resolve("mine/Mine.java");
+    String waits = "Thread.startVirtualThread(() -> new CompletableFuture<>().join())";
+    Files.writeString(
+        source, Files.readString(source).replace("node.reply(r, new ReadOk(" + SET + "))", waits));
+
+    CommandRun run = run("test mine --challenge 3a --time-limit 2 --seed 1 --no-report");
+
+    assertThat(run.output()).contains("is waiting at Mine.java:15, in CompletableFuture.join");
+  }
+
   @Test
   void a_program_that_ignores_half_of_the_broadcasts_is_invalid() throws Exception {
     write(SET, RETRIES);

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Examines silent processes, at the end of a test. It watches them for 0.5 s, because a busy
@@ -34,6 +35,9 @@ public final class PostMortem {
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final long OUTPUT_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long DUMP_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+  /** Each takes a JVM's start, and the nodes of one program tend to wait at the same line. */
+  private static final int MAX_ASKED_BY_JCMD = 3;
 
   /** What our library logs if a handler is still running after STDIN has ended. */
   private static final String SLOW_HANDLER =
@@ -115,6 +119,10 @@ public final class PostMortem {
   }
 
   private void endInput() {
+    cases.values().stream()
+        .filter(one -> VirtualThreads.areUsedIn(one.output()))
+        .limit(MAX_ASKED_BY_JCMD)
+        .forEach(Case::askForVirtualThreads);
     for (Case one : cases.values()) {
       one.note(Sign.REPLY_WITH_OPEN_INPUT, !one.replies.isEmpty());
       one.process.endInput();
@@ -182,6 +190,7 @@ public final class PostMortem {
     private long waited;
     private boolean isSteady = true; // false if children come and go, whose time is not counted
     private boolean wasAsked;
+    private List<String> virtualThreads = List.of();
     private String log = ""; // its last words, without a thread dump
 
     Case(String node, NodeProcess process, String peer) {
@@ -264,9 +273,19 @@ public final class PostMortem {
       return wasAsked;
     }
 
+    void askForVirtualThreads() {
+      virtualThreads =
+          VirtualThreads.of(process.tree(), process.log().resolveSibling(node + ".threads"));
+    }
+
+    /** Returns the end of its log, and its thread dumps wherever it wrote them. */
+    List<String> output() {
+      return Stream.of(Stderr.end(process.log()).lines(), process.threads(), virtualThreads)
+          .flatMap(List::stream)
+          .toList();
+    }
+
     Observation observation() {
-      List<String> output = new ArrayList<>(Stderr.end(process.log()).lines());
-      output.addAll(process.threads());
       return new Observation(
           node,
           used,
@@ -274,7 +293,7 @@ public final class PostMortem {
           List.copyOf(looks),
           Set.copyOf(signs),
           List.copyOf(replies),
-          ThreadDump.words(new Stderr(output)),
+          ThreadDump.words(new Stderr(output())),
           peer);
     }
   }

@@ -39,7 +39,7 @@ final class ThreadDump {
 
   private static final Pattern JVM_THREAD =
       Pattern.compile(
-          "(?m)^\"(?:(?<main>main)|[^\"]*)\" #\\d+ .*\\n\\s+java\\.lang\\.Thread\\.State: (?<state>\\w+)");
+          "(?m)^(?:\"(?:(?<main>main)|[^\"]*)\" #\\d+ .*\\n\\s+java\\.lang\\.Thread\\.State:|#\\d+ \".*\" virtual) (?<state>\\w+)");
 
   /** Matches a frame which shows that its thread is waiting for input. */
   private static final Pattern READS_INPUT =

@@ -243,4 +243,20 @@ class ThreadDumpTest {
   private static String words(String dump) {
     return ThreadDump.words(new Stderr(dump.lines().toList())).orElse("");
   }
+
+  @Test
+  void a_virtual_thread_in_the_format_of_jcmd_has_its_line() {
+    assertThat(
+            words(
+                """
+                Full thread dump OpenJDK 64-Bit Server VM (25.0.3+9-LTS mixed mode, sharing):
+
+                #24 "" virtual WAITING 2027-01-08T21:50:00.123Z
+                    at java.base/java.lang.VirtualThread.park(VirtualThread.java:738)
+                    at java.base/java.util.concurrent.CountDownLatch.await(CountDownLatch.java:230)
+                    at BroadcastNode.lambda$broadcast$0(BroadcastNode.java:29)
+                    at java.base/java.lang.VirtualThread.run(VirtualThread.java:456)
+                """))
+        .contains("is waiting at BroadcastNode.java:29, in CountDownLatch.await");
+  }
 }
