@@ -41,19 +41,27 @@ else
 fi
 main=glomers.part${name%.jar}.Main
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
-if ! command -v "$java" >/dev/null; then
-  echo "No java at '$java': install JDK 25 or later, or set JAVA_HOME." >&2
+refuse() {
+  echo "$1: install JDK 25 or later, or set JAVA_HOME." >&2
   exit 1
-fi
+}
+path=$(command -v "$java") || refuse "No java at '$java'"
+# The java that built the part is new enough. Any other says its version without starting a JVM.
+builder=
+[ ! -f "$part/target/java-path" ] || IFS= read -r builder <"$part/target/java-path"
+[ "$path" -ef "$builder" ] || case $("$java" -fullversion 2>&1 </dev/null) in
+  *'full version "'[19][.+\"]* | *'full version "1'[0-9][!0-9]* | *'full version "2'[0-4][!0-9]*) refuse "$path is older than Java 25" ;;
+esac
 # Without a locale, Java can't open paths with letters that are not English.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; esac
 # The same holds for a locale that is not installed. The command locale warns of that, and runs only for such paths.
 case $part$java in *[!\ -~]*) [ -z "$(locale 2>&1 >/dev/null)" ] || export LC_ALL=C.UTF-8 ;; esac
 # STDOUT is the wire, so the JVM's own messages go to STDERR. The node starts from an archive of its classes; a JVM ignores an archive of
 # another JVM. With a class path instead of -jar, the JVM doesn't even open the jar. A small young generation saves memory, but makes
-# large reads slower.
+# large reads slower. At a fixed address, the archive is used as it is; at a random one, each node would have to rewrite its pointers.
 set -- -Xlog:disable -XX:+DisplayVMOutputToStderr -XX:SharedArchiveFile="$part/target/node.jsa" \
-  -XX:+UseSerialGC -Xms32m -Xmn4m -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$classes" "$main" "$@"
+  -XX:+UseSerialGC -Xms32m -Xmn4m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 \
+  -XX:-UsePerfData -cp "$classes" "$main" "$@"
 # Options that are meant for every JVM on this machine may contradict these, for example with another garbage collector.
 [ -z "${JAVA_TOOL_OPTIONS-}${JDK_JAVA_OPTIONS-}${_JAVA_OPTIONS-}" ] || "$java" --dry-run "$@" >/dev/null 2>&1 </dev/null ||
   unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS

@@ -80,7 +80,11 @@ final class StripedExecutor {
 
   /** Returns the number of tasks that were handed over and have not finished. */
   long unfinished() {
-    return stripes.stream().mapToLong(stripe -> stripe.added - stripe.finished.get()).sum();
+    long unfinished = 0;
+    for (Stripe stripe : stripes) {
+      unfinished += stripe.added - stripe.finished.get();
+    }
+    return unfinished;
   }
 
   /** Reports what a task throws as uncaught, but lets the rest of its batch run. */
@@ -94,10 +98,13 @@ final class StripedExecutor {
   }
 
   private List<Thread> busyThreads() {
-    return stripes.stream()
-        .filter(stripe -> !stripe.executor.isTerminated())
-        .map(stripe -> stripe.thread)
-        .toList();
+    List<Thread> busy = new ArrayList<>();
+    for (Stripe stripe : stripes) {
+      if (!stripe.executor.isTerminated()) {
+        busy.add(stripe.thread);
+      }
+    }
+    return busy;
   }
 
   private static final class Stripe {

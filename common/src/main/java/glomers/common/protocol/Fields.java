@@ -1,5 +1,6 @@
 package glomers.common.protocol;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,11 +66,17 @@ record Fields(String prefix, Map<String, Object> values) {
     Map<String, List<String>> lists = new LinkedHashMap<>();
     Map<?, ?> object = get(name, Map.class, expected);
     for (Map.Entry<?, ?> entry : object.entrySet()) {
-      if (!(entry.getValue() instanceof List<?> list)
-          || !list.stream().allMatch(String.class::isInstance)) {
+      if (!(entry.getValue() instanceof List<?> list)) {
         throw wrong(name, expected);
       }
-      lists.put((String) entry.getKey(), list.stream().map(String.class::cast).toList());
+      List<String> strings = new ArrayList<>();
+      for (Object element : list) {
+        if (!(element instanceof String string)) {
+          throw wrong(name, expected);
+        }
+        strings.add(string);
+      }
+      lists.put((String) entry.getKey(), List.copyOf(strings));
     }
     return lists;
   }

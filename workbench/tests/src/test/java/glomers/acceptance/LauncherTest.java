@@ -77,7 +77,8 @@ class LauncherTest {
 
   @Test
   void an_old_java_is_refused_before_anything_is_built() throws Exception {
-    Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"21.0.8\"\n");
+    script(
+        "jdk/bin/java", "echo 'openjdk full version \"21.0.8+9-LTS\"' >&2\n"); // as a wrapper would
 
     Run run = launch();
 

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script {@code node}, which all parts have, started as Maelstrom and people start it. */
 class NodeScriptIT {
@@ -195,6 +197,23 @@ class NodeScriptIT {
             "No java at '/nonexistent/bin/java': install JDK 25 or later, or set JAVA_HOME.\n");
     assertThat(outcome.out()).isEmpty();
     assertThat(outcome.status()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.8.0_292-b10", "17.0.15+6", "24+36"})
+  void it_refuses_an_old_java_in_one_sentence(String version) throws Exception {
+    Path java = Files.createDirectories(dir.resolve("jdk/bin")).resolve("java");
+    Files.writeString(java, "#!/bin/sh\necho 'openjdk full version \"" + version + "\"' >&2\n");
+    Executables.make(java);
+    assertThat(CommandRun.of(dir, "new", "3a", "mine").status()).isZero();
+    Executables.make(dir.resolve("mine/node"));
+    for (String script : List.of(script(), dir.resolve("mine/node").toString())) {
+      Outcome outcome = run(dir, Map.of("JAVA_HOME", dir.resolve("jdk").toString()), script);
+      assertThat(outcome.err())
+          .endsWith(java + " is older than Java 25: install JDK 25 or later, or set JAVA_HOME.\n")
+          .hasLineCount(1);
+      assertThat(outcome.status()).isEqualTo(1);
+    }
   }
 
   @Test
