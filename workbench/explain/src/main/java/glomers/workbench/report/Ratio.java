@@ -1,17 +1,11 @@
 package glomers.workbench.report;
 
 import java.math.BigDecimal;
-import java.math.MathContext;
-import java.util.stream.IntStream;
 
 /**
  * A ratio with the digits that Maelstrom prints: the fewest that tell it from other {@code float}s.
- * In decimal arithmetic, because {@link Float#toString} differs between JDKs.
  */
 public final class Ratio {
-  /** Enough for every {@code float}. */
-  private static final int MAX_DIGITS = 9;
-
   private Ratio() {}
 
   /** The ratio; 0 if the whole is 0. */
@@ -20,13 +14,7 @@ public final class Ratio {
       return BigDecimal.ZERO;
     }
     float ratio = (float) ((double) part / whole);
-    BigDecimal decimal =
-        IntStream.rangeClosed(1, MAX_DIGITS)
-            .mapToObj(digits -> new BigDecimal(ratio).round(new MathContext(digits)))
-            .filter(rounded -> rounded.floatValue() == ratio)
-            .findFirst()
-            .orElseThrow()
-            .stripTrailingZeros();
+    BigDecimal decimal = new BigDecimal(Float.toString(ratio)).stripTrailingZeros();
     return decimal.scale() < 1 ? decimal.setScale(1) : decimal;
   }
 }
