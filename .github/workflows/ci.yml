@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: ${{ matrix.jdk }}
@@ -37,17 +37,17 @@ jobs:
       options: --init
     timeout-minutes: 60
     steps:
-      # With git, the checkout has the history, from which the linters tell the new files.
-      - run: apt-get update -qq && apt-get install -y -qq ca-certificates git
+      # With git, the checkout has the history, from which the linters tell the new files. Node.js needs libatomic1.
+      - run: apt-get update -qq && apt-get install -y -qq ca-certificates git libatomic1
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       # The last one is the default.
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: |
