@@ -19,7 +19,7 @@ public final class BroadcastNode implements NodeProgram {
   private final Map<Long, Queue<Long>> values = new ConcurrentHashMap<>(); // by their last digit
   private Node node;
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BroadcastNode::new, args);
   }
 

@@ -14,7 +14,7 @@ import java.util.stream.*;
 public final class BroadcastNode implements NodeProgram {
   private Node node;
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BroadcastNode::new, args);
   }
 

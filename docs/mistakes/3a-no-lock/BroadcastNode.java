@@ -16,7 +16,7 @@ public final class BroadcastNode implements NodeProgram {
   private final List<Long> values = new ArrayList<>();
   private Node node;
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BroadcastNode::new, args);
   }
 

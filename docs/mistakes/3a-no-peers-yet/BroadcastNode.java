@@ -10,7 +10,7 @@ import java.util.concurrent.*;
 public class BroadcastNode implements NodeProgram {
   private Node node;
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BroadcastNode::new, args);
   }
 

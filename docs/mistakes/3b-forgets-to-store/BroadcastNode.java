@@ -15,7 +15,7 @@ public final class BroadcastNode implements NodeProgram {
 
   record GossipOk() implements Body {}
 
-  public static void main(String[] a) {
+  static void main(String[] a) {
     StdioNode.main(BroadcastNode::new, a);
   }
 

@@ -23,7 +23,7 @@ public final class BroadcastNode implements NodeProgram {
 
   record Values(List<Long> values) implements Body {}
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BroadcastNode::new, args);
   }
 

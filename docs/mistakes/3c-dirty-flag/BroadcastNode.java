@@ -56,7 +56,7 @@ public final class BroadcastNode implements NodeProgram {
   private synchronized void tick() {
     for (String peer : dirty) {
       node.rpc(peer, new State(List.copyOf(values)), StateOk.class, Duration.ofSeconds(5))
-          .thenAccept(ok -> clean(peer));
+          .thenAccept(_ -> clean(peer));
     }
     node.runLater(Duration.ofMillis(250), this::tick);
   }

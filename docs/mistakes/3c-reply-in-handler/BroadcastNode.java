@@ -26,7 +26,7 @@ public final class BroadcastNode implements NodeProgram {
 
   record ShareOk(long value) implements Body {}
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BroadcastNode::new, args);
   }
 

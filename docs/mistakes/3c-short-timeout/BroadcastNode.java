@@ -21,7 +21,7 @@ public final class BroadcastNode implements NodeProgram {
   }
 
   private List<String> neighbours() {
-    String hub = node.nodeIds().get(0);
+    String hub = node.nodeIds().getFirst();
     return node.id().equals(hub) ? node.peers() : List.of(hub);
   }
 
@@ -49,7 +49,7 @@ public final class BroadcastNode implements NodeProgram {
     return "broadcast";
   }
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BroadcastNode::new, args);
   }
 }

@@ -20,7 +20,7 @@ public final class BroadcastNode implements NodeProgram {
   private final Set<Long> values = ConcurrentHashMap.newKeySet();
   private Node node;
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BroadcastNode::new, args);
   }
 

@@ -21,7 +21,7 @@ public final class BroadcastNode implements NodeProgram {
 
   private record Delivery(long value, String peer) {}
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BroadcastNode::new, args);
   }
 
@@ -51,7 +51,7 @@ public final class BroadcastNode implements NodeProgram {
     Delivery delivery = new Delivery(value, peer);
     if (!acked.contains(delivery) && tries < 3) {
       node.rpc(peer, new Broadcast(value), BroadcastOk.class, Duration.ofSeconds(10))
-          .thenAccept(ok -> acked.add(delivery));
+          .thenAccept(_ -> acked.add(delivery));
       node.runLater(Duration.ofMillis(500), () -> send(peer, value, tries + 1));
     }
   }

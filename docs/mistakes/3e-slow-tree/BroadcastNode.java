@@ -12,7 +12,7 @@ public final class BroadcastNode implements NodeProgram {
   private final Set<Long> values = new LinkedHashSet<>();
   private Node node;
 
-  public static void main(String[] a) {
+  static void main(String[] a) {
     StdioNode.main(BroadcastNode::new, a);
   }
 
@@ -81,7 +81,7 @@ public final class BroadcastNode implements NodeProgram {
       List<Long> b = List.copyOf(of(peer));
       if (!b.isEmpty())
         node.rpc(peer, new Gossip(b), GossipOk.class, Duration.ofSeconds(10))
-            .thenAccept(ok -> acked(peer, b));
+            .thenAccept(_ -> acked(peer, b));
     }
   }
 

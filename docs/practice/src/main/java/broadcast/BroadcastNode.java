@@ -29,7 +29,7 @@ public final class BroadcastNode implements NodeProgram {
 
   record BatchOk() implements Body {}
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BroadcastNode::new, args);
   }
 
@@ -52,7 +52,7 @@ public final class BroadcastNode implements NodeProgram {
     long value = request.body().message();
     if (values.add(value)) {
       for (String peer : node.peers()) {
-        outbox.computeIfAbsent(peer, any -> new ArrayList<>()).add(value);
+        outbox.computeIfAbsent(peer, _ -> new ArrayList<>()).add(value);
       }
     }
     node.reply(request, new BroadcastOk());
@@ -72,7 +72,7 @@ public final class BroadcastNode implements NodeProgram {
       List<Long> batch = List.copyOf(outbox.get(peer));
       if (!batch.isEmpty()) {
         node.rpc(peer, new Batch(batch), BatchOk.class, Duration.ofSeconds(10))
-            .thenAccept(ok -> acknowledged(peer));
+            .thenAccept(_ -> acknowledged(peer));
       }
     }
   }

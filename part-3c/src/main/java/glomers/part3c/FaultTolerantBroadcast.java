@@ -74,7 +74,7 @@ public final class FaultTolerantBroadcast implements NodeProgram {
   private void sendUntilAcked(Pending pending) {
     if (unacked.contains(pending)) {
       node.rpc(pending.peer, new Broadcast(pending.value), BroadcastOk.class, RPC_TIMEOUT)
-          .thenAccept(ok -> unacked.remove(pending));
+          .thenAccept(_ -> unacked.remove(pending));
       node.runLater(RETRY_INTERVAL, () -> sendUntilAcked(pending));
     }
   }

@@ -6,7 +6,7 @@ import glomers.common.io.StdioNode;
 public final class Main {
   private Main() {}
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(FaultTolerantBroadcast::new, args);
   }
 }

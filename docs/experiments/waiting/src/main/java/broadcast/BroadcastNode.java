@@ -29,7 +29,7 @@ public final class BroadcastNode implements NodeProgram {
   private final Set<Long> values = new LinkedHashSet<>(); // guarded by this
   private Node node;
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BroadcastNode::new, args);
   }
 
@@ -60,7 +60,7 @@ public final class BroadcastNode implements NodeProgram {
     boolean acked = false;
     while (!acked) {
       var reply = node.rpc(peer, body, BroadcastOk.class, TIMEOUT).toCompletableFuture();
-      acked = reply.handle((ok, error) -> error == null).join(); // waits
+      acked = reply.handle((_, error) -> error == null).join(); // waits
     }
   }
 

@@ -78,7 +78,7 @@ class ShortFormTest {
             .replace(
                 "node.runLater(Duration.ofMillis(500), () -> send(peer, value, tries + 1));", "")
             .replace(
-                ".thenAccept(ok -> acked.add(delivery))",
+                ".thenAccept(_ -> acked.add(delivery))",
                 ".whenComplete((ok, error) -> { if (error == null) send(peer, value, 3); })");
 
     assertThat(shortForm(source, "give n0; drop n0-n1; end"))

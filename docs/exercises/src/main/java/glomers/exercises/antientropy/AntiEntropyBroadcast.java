@@ -33,7 +33,7 @@ public final class AntiEntropyBroadcast implements NodeProgram {
   /** Values that the sender of a {@code Have} lacks. */
   record Missing(List<Long> values) implements Body {}
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(AntiEntropyBroadcast::new, args);
   }
 

@@ -32,7 +32,7 @@ public final class BackoffBroadcast implements NodeProgram {
   /** A value that a peer may not have. */
   private record Pending(long value, String peer) {}
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BackoffBroadcast::new, args);
   }
 
@@ -76,7 +76,7 @@ public final class BackoffBroadcast implements NodeProgram {
   private void sendUntilAcked(Pending pending, long intervalMillis) {
     if (unacked.contains(pending)) {
       node.rpc(pending.peer, new Broadcast(pending.value), BroadcastOk.class, RPC_TIMEOUT)
-          .thenAccept(ok -> unacked.remove(pending));
+          .thenAccept(_ -> unacked.remove(pending));
       long wait = node.random().nextLong(intervalMillis / 2, intervalMillis + 1); // jitter
       long next = Math.min(2 * intervalMillis, MAX_INTERVAL_MILLIS); // backoff
       node.runLater(Duration.ofMillis(wait), () -> sendUntilAcked(pending, next));

@@ -38,7 +38,7 @@ public final class BatchBroadcast implements NodeProgram {
   /** Acknowledges all values of a batch. */
   record BatchOk() implements Body {}
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BatchBroadcast::new, args);
   }
 
@@ -63,7 +63,7 @@ public final class BatchBroadcast implements NodeProgram {
     long value = request.body().message();
     if (values.add(value)) {
       for (String peer : node.peers()) {
-        unacked.computeIfAbsent(peer, any -> new LinkedHashSet<>()).add(value);
+        unacked.computeIfAbsent(peer, _ -> new LinkedHashSet<>()).add(value);
         scheduleBatches();
       }
     }
@@ -100,7 +100,7 @@ public final class BatchBroadcast implements NodeProgram {
       if (!batch.isEmpty()) {
         scheduleBatches();
         node.rpc(peer, new Batch(batch), BatchOk.class, RPC_TIMEOUT)
-            .thenAccept(ok -> acknowledged(peer, batch));
+            .thenAccept(_ -> acknowledged(peer, batch));
       }
     }
   }

@@ -41,7 +41,7 @@ public final class BatchTreeBroadcast implements NodeProgram {
   /** Acknowledges all values of a batch. */
   record BatchOk() implements Body {}
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BatchTreeBroadcast::new, args);
   }
 
@@ -92,7 +92,7 @@ public final class BatchTreeBroadcast implements NodeProgram {
       if (values.add(value)) {
         for (String neighbour : neighbours()) {
           if (!neighbour.equals(sender)) {
-            unacked.computeIfAbsent(neighbour, any -> new LinkedHashSet<>()).add(value);
+            unacked.computeIfAbsent(neighbour, _ -> new LinkedHashSet<>()).add(value);
           }
         }
       }
@@ -121,7 +121,7 @@ public final class BatchTreeBroadcast implements NodeProgram {
       }
       if (!batch.isEmpty()) {
         node.rpc(neighbour, new Batch(batch), BatchOk.class, RPC_TIMEOUT)
-            .thenAccept(ok -> acknowledged(neighbour, batch));
+            .thenAccept(_ -> acknowledged(neighbour, batch));
       }
     }
   }

@@ -28,7 +28,7 @@ public final class DiskBroadcast implements NodeProgram {
   /** A value that a peer may not have. */
   private record Pending(long value, String peer) {}
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(DiskBroadcast::new, args);
   }
 
@@ -73,7 +73,7 @@ public final class DiskBroadcast implements NodeProgram {
   private void send(Pending pending) {
     if (unacked.contains(pending)) {
       node.rpc(pending.peer, new Broadcast(pending.value), BroadcastOk.class, RPC_TIMEOUT)
-          .thenAccept(ok -> unacked.remove(pending));
+          .thenAccept(_ -> unacked.remove(pending));
       node.runLater(RETRY_INTERVAL, () -> send(pending));
     }
   }

@@ -38,7 +38,7 @@ public final class GroupCommitBroadcast implements NodeProgram {
   /** All values of a batch are safe. */
   record BatchOk() implements Body {}
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(GroupCommitBroadcast::new, args);
   }
 
@@ -104,7 +104,7 @@ public final class GroupCommitBroadcast implements NodeProgram {
 
   private void offer(List<Long> values) {
     for (String peer : node.peers()) {
-      unacked.computeIfAbsent(peer, any -> new LinkedHashSet<>()).addAll(values);
+      unacked.computeIfAbsent(peer, _ -> new LinkedHashSet<>()).addAll(values);
     }
   }
 
@@ -113,7 +113,7 @@ public final class GroupCommitBroadcast implements NodeProgram {
       List<Long> batch = List.copyOf(unacked.get(peer));
       if (!batch.isEmpty()) {
         node.rpc(peer, new Batch(batch), BatchOk.class, RPC_TIMEOUT)
-            .thenAccept(ok -> acknowledged(peer, batch));
+            .thenAccept(_ -> acknowledged(peer, batch));
       }
     }
   }

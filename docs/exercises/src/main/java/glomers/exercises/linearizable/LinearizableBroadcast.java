@@ -43,7 +43,7 @@ public final class LinearizableBroadcast implements NodeProgram {
   /** A message, the peers that have not acknowledged it, and what to do once all of them have. */
   private record Round(Body message, Set<String> peers, Runnable then) {}
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(LinearizableBroadcast::new, args);
   }
 
@@ -119,7 +119,7 @@ public final class LinearizableBroadcast implements NodeProgram {
   private synchronized void sendUntilAcked(Round round, String peer) {
     if (round.peers.contains(peer)) {
       node.rpc(peer, round.message, Ack.class, RPC_TIMEOUT)
-          .thenAccept(ack -> acknowledged(round, peer));
+          .thenAccept(_ -> acknowledged(round, peer));
       node.runLater(RETRY_INTERVAL, () -> sendUntilAcked(round, peer));
     }
   }

@@ -30,7 +30,7 @@ public final class PatientBroadcast implements NodeProgram {
   /** A client's request, and the peers that have not acknowledged its value. Guarded by this. */
   private record Waiting(Request<Broadcast> request, Set<String> peers) {}
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(PatientBroadcast::new, args);
   }
 
@@ -60,7 +60,7 @@ public final class PatientBroadcast implements NodeProgram {
   private synchronized void sendUntilAcked(Waiting waiting, String peer) {
     if (waiting.peers.contains(peer)) {
       node.rpc(peer, waiting.request.body(), BroadcastOk.class, RPC_TIMEOUT)
-          .thenAccept(ok -> acknowledged(waiting, peer));
+          .thenAccept(_ -> acknowledged(waiting, peer));
       node.runLater(RETRY_INTERVAL, () -> sendUntilAcked(waiting, peer));
     }
   }

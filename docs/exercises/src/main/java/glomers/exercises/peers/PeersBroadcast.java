@@ -29,7 +29,7 @@ public final class PeersBroadcast implements NodeProgram {
   private final Set<Long> values = new LinkedHashSet<>(); // guarded by this
   private Node node;
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(PeersBroadcast::new, args);
   }
 
@@ -63,7 +63,7 @@ public final class PeersBroadcast implements NodeProgram {
   private synchronized void add(long value) {
     if (values.add(value)) {
       for (String peer : node.peers()) {
-        askUntilAnswered(peer, new Broadcast(value), BroadcastOk.class, ok -> {});
+        askUntilAnswered(peer, new Broadcast(value), BroadcastOk.class, _ -> {});
       }
     }
   }
@@ -78,7 +78,7 @@ public final class PeersBroadcast implements NodeProgram {
       String peer, Body request, Class<R> replyType, Consumer<R> then, AtomicBoolean answered) {
     if (!answered.get()) {
       node.rpc(peer, request, replyType, RPC_TIMEOUT)
-          .thenAccept(then.andThen(reply -> answered.set(true)));
+          .thenAccept(then.andThen(_ -> answered.set(true)));
       node.runLater(RETRY_INTERVAL, () -> ask(peer, request, replyType, then, answered));
     }
   }

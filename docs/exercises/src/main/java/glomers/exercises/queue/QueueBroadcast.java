@@ -19,7 +19,7 @@ public final class QueueBroadcast implements NodeProgram {
   private final Queue<Long> values = new ConcurrentLinkedQueue<>();
   private Node node;
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(QueueBroadcast::new, args);
   }
 

@@ -39,7 +39,7 @@ public final class ValuesInStore implements NodeProgram {
 
   public record CasOk() implements Body {}
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(ValuesInStore::new, args);
   }
 
@@ -51,7 +51,7 @@ public final class ValuesInStore implements NodeProgram {
   @Override
   public void start(Node node, List<String> args) {
     this.node = node;
-    store = args.isEmpty() ? store : args.get(0);
+    store = args.isEmpty() ? store : args.getFirst();
     node.on(Broadcast.class, this::broadcast);
     node.on(Body.Read.class, request -> read(all -> node.reply(request, new Body.ReadOk(all))));
     node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
@@ -73,7 +73,7 @@ public final class ValuesInStore implements NodeProgram {
     List<Long> more = new ArrayList<>(all);
     more.add(value);
     node.rpc(store, new Cas("values", all, more, true), CasOk.class, TIMEOUT)
-        .exceptionally(failure -> null)
+        .exceptionally(_ -> null)
         .thenRun(then);
   }
 

@@ -28,7 +28,7 @@ public final class TopologyBroadcast implements NodeProgram {
   private List<String> neighbours = List.of(); // guarded by lock
   private Node node;
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(TopologyBroadcast::new, args);
   }
 

@@ -48,7 +48,7 @@ public final class BroadcastNode implements NodeProgram {
     return "broadcast";
   }
 
-  public static void main(String[] args) {
+  static void main(String[] args) {
     StdioNode.main(BroadcastNode::new, args);
   }
 }
