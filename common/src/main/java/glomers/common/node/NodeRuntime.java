@@ -11,6 +11,7 @@ import glomers.common.protocol.RecordMapper;
 import glomers.common.protocol.Unbound;
 import glomers.common.protocol.Unreadable;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -159,7 +160,7 @@ public final class NodeRuntime {
     if (!initialized()) {
       List<String> peers = new ArrayList<>(init.nodeIds());
       peers.removeAll(List.of(init.nodeId()));
-      cluster = new Cluster(init.nodeId(), init.nodeIds(), List.copyOf(peers));
+      cluster = new Cluster(init.nodeId(), init.nodeIds(), Collections.unmodifiableList(peers));
     }
     reply(request, new InitOk());
     startPeriodicTasks();

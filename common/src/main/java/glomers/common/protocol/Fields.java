@@ -76,7 +76,7 @@ record Fields(String prefix, Map<String, Object> values) {
         }
         strings.add(string);
       }
-      lists.put((String) entry.getKey(), List.copyOf(strings));
+      lists.put((String) entry.getKey(), strings);
     }
     return lists;
   }

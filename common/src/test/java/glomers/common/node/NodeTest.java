@@ -82,6 +82,13 @@ class NodeTest {
     assertThat(node.peers()).containsExactly("n0", "n2");
   }
 
+  /** A program may use null for the sender of a value that came from no peer. */
+  @Test
+  void null_is_not_a_peer() {
+    init();
+    assertThat(node.peers().contains(null)).isFalse();
+  }
+
   @Test
   void a_second_init_is_answered_and_changes_nothing() {
     init();
