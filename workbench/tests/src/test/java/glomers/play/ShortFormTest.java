@@ -87,6 +87,21 @@ class ShortFormTest {
   }
 
   @Test
+  void a_guard_is_shown_like_the_condition_of_an_if() throws Exception {
+    String guard = "switch (error) { case Throwable _ when tries > 7 -> {} default -> {} }";
+    String source =
+        threeTries()
+            .replace(
+                "node.runLater(Duration.ofMillis(500), () -> send(peer, value, tries + 1));", "")
+            .replace(
+                ".thenAccept(_ -> acked.add(delivery))",
+                ".exceptionally(error -> { " + guard + " return null; })");
+
+    assertThat(shortForm(source, "give n0; drop n0-n1; end"))
+        .containsSubsequence("false: tries > 7", "switch (error) takes default");
+  }
+
+  @Test
   void a_crash_names_the_record_that_was_not_synced() throws Exception {
     String source =
         threeTries()
