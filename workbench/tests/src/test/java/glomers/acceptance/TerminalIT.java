@@ -59,7 +59,9 @@ class TerminalIT {
   /** Without its compilers, a JVM needs seconds for each phase of a small run. */
   @Test
   void a_slow_explanation_is_shown_and_ctrl_c_keeps_the_records() throws Exception {
-    terminal.send("JDK_JAVA_OPTIONS=-Xint glomers simulate 3c --latency 100 --rate 100", "Enter");
+    terminal.send(
+        "JDK_JAVA_OPTIONS=-Xint glomers simulate 3c --latency 100 --rate 100 --time-limit 10",
+        "Enter");
     terminal.await("explaining \\(\\d+ s so far\\)");
 
     terminal.send("C-c");

@@ -16,7 +16,9 @@ import java.util.regex.Pattern;
  * An interactive shell in a pseudo-terminal, whose screen tmux renders. Its prompt is "STATUS>".
  */
 final class Tmux implements AutoCloseable {
-  private static final long TIMEOUT_SECONDS = 90;
+  // Only a hang may exceed this, not a slow and busy machine. It is below the timeout of a test,
+  // so that a failure shows the screen.
+  private static final long TIMEOUT_SECONDS = 300;
 
   private final Path directory;
   private final Semaphore changed = new Semaphore(0);
