@@ -124,7 +124,9 @@ public final class CallWatchdog {
   private <T> Optional<T> await(Future<T> end) throws InterruptedException {
     StallDetector detector =
         new StallDetector(TimeUnit.MILLISECONDS.toNanos(LIMIT_MILLIS), MAX_POLLS);
-    int alarms = HeapWatch.alarms();
+    // The next alarm is left to the simulation's thread. If the program is filling the heap, the
+    // JVM is about to throw there, and only that error names the program's line.
+    int alarms = HeapWatch.alarms() + 1;
     while (!detector.isStalled() || isDebugged()) {
       try {
         return Optional.of(end.get(POLL_MILLIS, TimeUnit.MILLISECONDS));

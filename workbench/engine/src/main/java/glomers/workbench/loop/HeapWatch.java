@@ -18,7 +18,7 @@ public final class HeapWatch {
   private static final double FULL = 0.95;
   private static final long POLL_MILLIS = 100;
   private static final int COLLECTIONS_PER_ALARM = 3;
-  private static final int MAX_IGNORED_ALARMS = 3;
+  private static final int MAX_IGNORED_ALARMS = 4;
   private static final int RESERVE_BYTES = 1 << 20;
   private static final AtomicInteger ALARMS = new AtomicInteger();
 
@@ -53,9 +53,9 @@ public final class HeapWatch {
     return ALARMS.get();
   }
 
-  /** Throws an {@link OutOfMemoryError} if there was an alarm since {@link #alarms} was called. */
+  /** Throws an {@link OutOfMemoryError} if {@link #alarms} has grown beyond a number. */
   public static void throwIfFullSince(int alarms) {
-    if (alarms != ALARMS.get()) {
+    if (ALARMS.get() > alarms) {
       throw new OutOfMemoryError("the heap is full");
     }
   }
