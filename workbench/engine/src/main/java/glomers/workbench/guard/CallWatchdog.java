@@ -125,7 +125,7 @@ public final class CallWatchdog {
     StallDetector detector =
         new StallDetector(TimeUnit.MILLISECONDS.toNanos(LIMIT_MILLIS), MAX_POLLS);
     // The next alarm is left to the simulation's thread. If the program is filling the heap, the
-    // JVM is about to throw there, and only that error names the program's line.
+    // JVM may be about to throw there, and only that error names the program's line.
     int alarms = HeapWatch.alarms() + 1;
     while (!detector.isStalled() || isDebugged()) {
       try {

@@ -53,7 +53,7 @@ public final class HeapWatch {
     return ALARMS.get();
   }
 
-  /** Throws an {@link OutOfMemoryError} if {@link #alarms} has grown beyond a number. */
+  /** Throws an {@link OutOfMemoryError} if there have been more alarms than the given number. */
   public static void throwIfFullSince(int alarms) {
     if (ALARMS.get() > alarms) {
       throw new OutOfMemoryError("the heap is full");
