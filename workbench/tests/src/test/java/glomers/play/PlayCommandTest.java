@@ -35,6 +35,7 @@ class PlayCommandTest {
           --puzzle,9                                                      | 254 | --puzzle must be from 1 to 8
           3b,--puzzle,1                                                   | 254 | either PROGRAM or --puzzle
           docs/nodes/node.py                                              | 254 | The puzzles need no program
+          docs/pictures                                                   | 254 | The game can run only Java programs
           docs/exercises/src/main/java/glomers/exercises/service          | 254 | calls the service lin-kv
           """)
   void the_exit_status_says_how_the_game_stands(String arguments, int status, String text)

@@ -14,6 +14,7 @@ import glomers.workbench.learn.ProjectSource;
 import glomers.workbench.learn.Source;
 import glomers.workbench.program.EditedPart;
 import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.NoSourceException;
 import glomers.workbench.program.ProgramCompiler;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.RepeatCommand;
@@ -122,7 +123,7 @@ public record ClimbingProgram(
     } catch (ProgramException e) {
       String advice =
           ". For a program in another language, name its executable file with --bin FILE, and its build command with --build COMMAND";
-      boolean isForeign = e.getMessage().startsWith(JavaProject.NO_SOURCE);
+      boolean isForeign = e instanceof NoSourceException;
       throw UserException.badArgument(e.getMessage() + (isForeign ? advice : ""));
     }
   }

@@ -10,6 +10,7 @@ import glomers.workbench.game.Move;
 import glomers.workbench.game.Position;
 import glomers.workbench.game.Rules;
 import glomers.workbench.program.JavaProject;
+import glomers.workbench.program.NoSourceException;
 import glomers.workbench.program.OurProgram;
 import glomers.workbench.program.ProgramException;
 import glomers.workbench.program.RepeatCommand;
@@ -160,7 +161,7 @@ public final class Opponent {
       tried = List.of();
       tried = new JavaProject(program.path()).read();
     } catch (ProgramException e) {
-      throw e.getMessage().startsWith(JavaProject.NO_SOURCE)
+      throw e instanceof NoSourceException
           ? refusal(e.getMessage() + ". The game can run only Java programs.")
           : UserException.badArgument(e.getMessage());
     }

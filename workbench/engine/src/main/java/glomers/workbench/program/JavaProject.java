@@ -33,9 +33,6 @@ import org.xml.sax.helpers.DefaultHandler;
  * @param directory the directory, as the user named it
  */
 public record JavaProject(Path directory) {
-  /** How the error about a directory without Java files begins. */
-  public static final String NO_SOURCE = "there is no Java source in ";
-
   private static final String SOURCES = "src/main/java";
 
   /**
@@ -154,7 +151,8 @@ public record JavaProject(Path directory) {
    * The names of the source files, sorted. Hidden files are left out. So is a {@code
    * module-info.java}: the program is compiled on the class path.
    *
-   * @throws ProgramException if the directory can't be read or there are none
+   * @throws NoSourceException if there are none
+   * @throws ProgramException if the directory can't be read
    */
   public List<Path> files() throws ProgramException {
     Path sources = directory.resolve(SOURCES);
@@ -163,7 +161,8 @@ public record JavaProject(Path directory) {
       found = find(directory, 1);
     }
     if (found.isEmpty()) {
-      throw new ProgramException(NO_SOURCE + sources + " or directly in " + directory);
+      throw new NoSourceException(
+          "there is no Java source in " + sources + " or directly in " + directory);
     }
     return found;
   }
