@@ -116,7 +116,7 @@ final class ArgumentErrors {
     if (!others.isEmpty()) {
       return message + ". Commands that accept it: " + String.join(", ", others);
     }
-    boolean runsNodes = command.getHelp().synopsis(0).contains("-- node args");
+    boolean runsNodes = command.getCommand() instanceof NodeCommand;
     List<String> similar = e.getSuggestions().stream().filter(shown(command)::contains).toList();
     return message
         + (similar.isEmpty() ? "" : ", but it has " + Series.of(similar, "and"))

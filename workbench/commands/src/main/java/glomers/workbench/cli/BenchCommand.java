@@ -21,7 +21,6 @@ import glomers.workbench.scenario.Challenge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,7 +42,7 @@ import picocli.CommandLine.ParentCommand;
       "  ./glomers bench 3b my-3b ./my-node",
       "  ./glomers bench --growth"
     })
-final class BenchCommand implements Callable<Integer> {
+final class BenchCommand implements NodeCommand {
   private static final int PROGRAM_FAILED = 1;
 
   @ParentCommand private Glomers glomers;

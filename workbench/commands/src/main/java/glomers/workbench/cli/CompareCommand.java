@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,7 +42,7 @@ import picocli.CommandLine.ParentCommand;
       "  ./glomers compare my-3b my-3c",
       "  ./glomers compare ./my-node 3c-batch --challenge 3c"
     })
-final class CompareCommand implements Callable<Integer> {
+final class CompareCommand implements NodeCommand {
   private static final long SEED = 1;
 
   private static final String NO_PROCESSES =

@@ -34,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -65,7 +64,7 @@ import picocli.CommandLine.ParentCommand;
       "  ./glomers learn ./node --build make --challenge 3a",
       "  ./glomers learn --steps"
     })
-final class LearnCommand implements Callable<Integer> {
+final class LearnCommand implements NodeCommand {
   @ParentCommand private Glomers glomers;
 
   @Parameters(

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +38,7 @@ import picocli.CommandLine.ParentCommand;
       "  ./glomers maelstrom my-3c",
       "  ./glomers maelstrom ./my-node --challenge 3b"
     })
-final class MaelstromCommand implements Callable<Integer> {
+final class MaelstromCommand implements NodeCommand {
   @Mixin private ProgramFlags program;
   @Mixin private OwnProgramFlag own;
 

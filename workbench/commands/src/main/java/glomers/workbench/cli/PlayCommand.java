@@ -13,7 +13,6 @@ import glomers.workbench.scenario.Topology;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,7 +33,7 @@ import picocli.CommandLine.ParentCommand;
       "  ./glomers play my-3c --open",
       "  ./glomers play 3b --moves 'give n0; drop n0-n1; end'"
     })
-final class PlayCommand implements Callable<Integer> {
+final class PlayCommand implements NodeCommand {
   @ParentCommand private Glomers glomers;
 
   @Parameters(

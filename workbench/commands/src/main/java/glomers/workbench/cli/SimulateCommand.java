@@ -30,7 +30,6 @@ import glomers.workbench.simulate.ThreadReport;
 import glomers.workbench.text.Lines;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,7 +57,7 @@ import picocli.CommandLine.ParentCommand;
       "  ./glomers simulate my-3a",
       "  ./glomers simulate my-3a --races"
     })
-final class SimulateCommand implements Callable<Integer> {
+final class SimulateCommand implements NodeCommand {
   private static final String NO_PROGRAM =
       "specify a program to test: a directory with Java source, or one of our solutions, such as "
           + PartNames.ANY;

@@ -10,7 +10,6 @@ import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.file.ScenarioFile;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,7 +31,7 @@ import picocli.CommandLine.ParentCommand;
       "  ./glomers test my-3c",
       "  ./glomers test ./my-node --challenge 3b"
     })
-final class TestCommand implements Callable<Integer> {
+final class TestCommand implements NodeCommand {
   private static final int MAX_COUNT = 10_000;
 
   @Mixin private ProgramFlags program;

@@ -165,6 +165,16 @@ class ArgumentErrorsTest {
   }
 
   @Test
+  void an_unknown_flag_mentions_node_arguments_if_the_synopsis_does() throws Exception {
+    CommandLine all = Glomers.commandLine(directory, List.of(), new StopSignal());
+    assertThat(all.getSubcommands().values())
+        .allSatisfy(command ->
+            assertThat(command.getCommand() instanceof NodeCommand)
+                .as(command.getCommandName())
+                .isEqualTo(command.getHelp().synopsis(0).contains("-- node args")));
+  }
+
+  @Test
   void without_a_word_the_commands_are_named() throws Exception {
     assertThat(refusal())
         .startsWith(
