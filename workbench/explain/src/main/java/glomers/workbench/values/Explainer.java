@@ -140,8 +140,8 @@ public final class Explainer {
     if (givenUp.isPresent()) {
       SharedMsgId.of(value, givenUp.get(), messages).ifPresent(why::add);
     }
-    List<String> sentences = new ArrayList<>(sentences(Fact.inOrder(why)));
-    sentences.addAll(lateValues.getOrDefault(value, List.of()));
+    List<Fact> facts = Fact.inOrder(why);
+    lateValues.getOrDefault(value, List.of()).forEach(sentence -> facts.add(Fact.of(sentence)));
     String late = "value " + value + " is just late: it would have arrived after the final reads";
     String fate = outcome.workload().lost().contains(value) ? "lost" : "missing";
     return new Explanation(
@@ -149,7 +149,8 @@ public final class Explainer {
         fate,
         own.question().isLate() ? late : diagnosis.cause(),
         Seen.broadcasts(value, calls),
-        sentences,
+        sentences(facts),
+        briefSentences(facts),
         Seen.atTheEnd(value, end, calls));
   }
 
@@ -163,10 +164,23 @@ public final class Explainer {
               "%s still did not show it in the read at %s.".formatted(read.node(), read.began()));
           why.addAll(diagnosis.whyStale(read.node()));
         });
-    return new Explanation(question.value(), "stale", "", seen, sentences(why), List.of());
+    return new Explanation(
+        question.value(),
+        Explanation.STALE,
+        "",
+        seen,
+        sentences(why),
+        briefSentences(why),
+        List.of());
   }
 
   private List<String> sentences(List<Fact> facts) {
-    return new TransmissionText(outcome.injectedFaults()).sentences(facts);
+    return new TransmissionText(outcome.injectedFaults(), /* citesMessages= */ true)
+        .sentences(facts);
+  }
+
+  private List<String> briefSentences(List<Fact> facts) {
+    return new TransmissionText(outcome.injectedFaults(), /* citesMessages= */ false)
+        .sentences(facts);
   }
 }

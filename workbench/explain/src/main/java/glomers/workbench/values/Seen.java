@@ -25,7 +25,9 @@ final class Seen {
 
   /** What happened to a lost value, from a history alone. */
   static Explanation ofHistory(long value, Calls calls) {
+    // A history names no nodes, so these sentences begin with a description, which needs a capital.
     List<String> seen = new ArrayList<>(broadcasts(value, calls));
+    seen.replaceAll(it -> it.substring(0, 1).toUpperCase(Locale.ROOT) + it.substring(1));
     seen.add(
         calls
             .lastWith(value)
@@ -38,7 +40,7 @@ final class Seen {
         .flatMap(read -> calls.lastOddRead(read.node()))
         .map(Seen::instead)
         .ifPresent(seen::add);
-    return new Explanation(value, "lost", "", seen, List.of(), List.of());
+    return new Explanation(value, "lost", "", seen, List.of(), List.of(), List.of());
   }
 
   /** Which nodes were asked to broadcast it, and whether they acknowledged it. */
@@ -49,7 +51,7 @@ final class Seen {
       seen.add(
           "%s was asked to broadcast it %sat %s, %s."
               .formatted(
-                  capital(call.node()),
+                  call.node(),
                   seen.isEmpty() ? "" : "again ",
                   call.began(),
                   (call.worked() ? "and " : "but ") + calls.answer(call)));
@@ -105,12 +107,5 @@ final class Seen {
   static String instead(ClientCall read) {
     String shown = Printable.text(read.end().orElseThrow().reading().toString(), MAX_SHOWN);
     return "The read from %s at %s showed %s.".formatted(read.node(), read.began(), shown);
-  }
-
-  /** Capitalizes a description of a node, but not a name such as n0. */
-  private static String capital(String node) {
-    return node.contains(" ")
-        ? node.substring(0, 1).toUpperCase(Locale.ROOT) + node.substring(1)
-        : node;
   }
 }

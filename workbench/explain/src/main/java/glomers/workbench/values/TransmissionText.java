@@ -27,8 +27,10 @@ public final class TransmissionText {
   private final Map<String, InjectedFault> faults = new LinkedHashMap<>();
   private final Set<String> described = new LinkedHashSet<>();
   private final Crashes crashes;
+  private final boolean citesMessages; // whether sentences give the numbers and types of messages
 
-  TransmissionText(Collection<InjectedFault> faults) {
+  TransmissionText(Collection<InjectedFault> faults, boolean citesMessages) {
+    this.citesMessages = citesMessages;
     faults.forEach(injected -> this.faults.put(injected.name(), injected));
     crashes = new Crashes(List.copyOf(faults));
   }
@@ -40,11 +42,6 @@ public final class TransmissionText {
   /** A list of nodes: {@code n0, n1 and 7 more}. */
   static String names(List<String> nodes) {
     return Phrases.some(nodes, MOST_NAMED);
-  }
-
-  /** Removes the numbers and types of messages from one of these sentences. */
-  static String withoutNumbers(String sentence) {
-    return sentence.replaceAll(" \\(messages? \\d[^)]*\\)", "");
   }
 
   /** The sentences of some facts. */
@@ -71,25 +68,25 @@ public final class TransmissionText {
 
   /** The sentence about a lost message from a node without the value to a node with it. */
   String lostToHolder(Transmission message) {
-    String type = message.type().isEmpty() ? "" : ", type " + message.type();
     String fate = lost(message, 1);
-    return "While %s had the value, %s sent %1$s a message at %s (message %s%s), but %s."
+    return "While %s had the value, %s sent %1$s a message at %s%s, but %s."
         .formatted(
-            message.dest(), message.src(), seconds(message.sent()), message.id(), type, fate);
+            message.dest(),
+            message.src(),
+            seconds(message.sent()),
+            citation(List.of(message), message, 1),
+            fate);
   }
 
   /** The sentence about a link on which nothing was sent since a message was lost. */
   String silence(Transmission last, String byThen) {
-
-    String type = last.type().isEmpty() ? "" : ", type " + last.type();
-    return "One of %s's last messages to %s%s was sent %s (message %s%s), but %s."
+    return "One of %s's last messages to %s%s was sent %s%s, but %s."
         .formatted(
             last.src(),
             last.dest(),
             byThen,
             last.sent() < 0 ? "during start-up" : "at " + seconds(last.sent()),
-            last.id(),
-            type,
+            citation(List.of(last), last, 1),
             lost(last, 1));
   }
 
@@ -110,15 +107,25 @@ public final class TransmissionText {
     return sent(first, last, count) + ", but " + fate + ".";
   }
 
-  private static String sent(List<Transmission> first, Transmission last, int count) {
-    List<Long> ids = first.stream().map(Transmission::id).limit(MOST_NAMED).toList();
+  private String sent(List<Transmission> first, Transmission last, int count) {
     String begin = seconds(first.getFirst().sent());
     String end = seconds(last.sent());
-    return "%s sent it to %s %s (%s %s%s%s)"
+    return "%s sent it to %s %s%s"
         .formatted(
             names(first.stream().map(Transmission::src).distinct().toList()),
             names(first.stream().map(Transmission::dest).distinct().toList()),
             begin.equals(end) ? "at " + begin : "between " + begin + " and " + end,
+            citation(first, last, count));
+  }
+
+  /** Returns the messages' numbers and type in parentheses, or nothing if they are not cited. */
+  private String citation(List<Transmission> first, Transmission last, int count) {
+    if (!citesMessages) {
+      return "";
+    }
+    List<Long> ids = first.stream().map(Transmission::id).limit(MOST_NAMED).toList();
+    return " (%s %s%s%s)"
+        .formatted(
             count == 1 ? "message" : "messages",
             Phrases.some(ids, MOST_NAMED),
             count > ids.size() ? " and " + (count - ids.size()) + " more" : "",

@@ -181,7 +181,12 @@ class TrueWordsTest {
 
   /** Checks all explanations of a run, and returns the patterns that matched a sentence. */
   private static Set<Pattern> check(Recording run) throws IOException {
-    assertThat(run.explanations()).isNotEmpty();
+    assertThat(run.explanations())
+        .isNotEmpty()
+        .allSatisfy(it ->
+            assertThat(new Explanation(it.value(), it.outcome(), it.cause(), it.why()).briefWhy())
+                .as("the brief sentences of a stored run")
+                .isEqualTo(it.briefWhy()));
     List<JsonNode> messages =
         Files.readAllLines(run.journal()).stream()
             .map(JSON::readTree)
