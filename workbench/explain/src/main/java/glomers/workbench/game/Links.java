@@ -78,7 +78,8 @@ final class Links {
         timeline.add(
             Detail.Kind.LOSS, what + " to " + packet.dest() + ", but the link is cut", line);
       } else {
-        timeline.addSend(what, packet.dest(), line);
+        timeline.addSend(
+            what, Descriptions.isAbbreviated(packet, MAX_FIELD_CHARS), packet.dest(), line);
       }
     }
     message.sent.undelivered++;

@@ -16,6 +16,7 @@ import glomers.workbench.trace.LineWatcher.Watch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -90,6 +91,7 @@ final class Timeline {
     int row = -1; // once its move is over, the index of its row, or of the gap that stands for it
     int undelivered; // how many of the messages that it sent have not arrived
     private String lastSent = ""; // what the last detail sends, if it is a send
+    private final Set<String> lastReceivers = new HashSet<>(); // of that send
 
     private Event(Row.Kind kind, List<String> nodes, long time, String title) {
       this.kind = kind;
@@ -235,19 +237,23 @@ final class Timeline {
     add(kind, text, SourceLocation.NONE);
   }
 
-  /** Adds that a node sends something. Sends that differ only in their receiver share a detail. */
-  void addSend(String what, String dest, SourceLocation line) {
+  /**
+   * Adds that a node sends something. Sends that differ only in their receiver share a detail.
+   *
+   * @param isAbbreviated whether {@code what} omits a part, so that different sends may look alike
+   */
+  void addSend(String what, boolean isAbbreviated, String dest, SourceLocation line) {
     addNotes();
     List<Detail> details = current.details;
     Detail last = what.equals(current.lastSent) ? details.getLast() : null;
-    if (last != null
-        && last.line().equals(line)
-        && !last.text().substring(what.length()).contains(dest)) {
+    if (last != null && last.line().equals(line) && !current.lastReceivers.contains(dest)) {
       details.set(details.size() - 1, new Detail(last.kind(), last.text() + " and " + dest, line));
     } else {
       add(Detail.Kind.SEND, what + " to " + dest, line);
-      current.lastSent = details.size() < MAX_DETAILS && !what.contains("…") ? what : "";
+      current.lastSent = details.size() < MAX_DETAILS && !isAbbreviated ? what : "";
+      current.lastReceivers.clear();
     }
+    current.lastReceivers.add(dest);
   }
 
   /**

@@ -67,6 +67,7 @@ class GameTest {
               case "throws" -> throw new IllegalStateException();
               case "wraps" -> throw new IllegalStateException("no room", new ArithmeticException("inner"));
               case "alternates" -> List.of("n1", "n2", "n1").forEach(peer -> node.send(peer, new Ask()));
+              case "tells much" -> node.peers().forEach(peer -> node.send(peer, new Tell(Collections.nCopies(30, 101L))));
               case "loops" -> { while (true) requests++; }
               case "chatters" -> node.send("n1", new Ask());
               case "calls a service" -> node.send("lin-kv", new Ask());
@@ -199,6 +200,14 @@ class GameTest {
   void the_text_of_an_exception_stands_beside_its_own_name() {
     assertThat(play("wraps", "give n0").exceptions().get(0))
         .matches(".* threw IllegalStateException \\(no room\\) at .* by ArithmeticException.");
+  }
+
+  @Test
+  void abbreviated_sends_do_not_share_a_detail_because_they_may_differ() {
+    assertThat(play("tells much", "give n0").rows().get(0).details())
+        .extracting(Detail::text)
+        .anyMatch(text -> text.endsWith("… to n1"))
+        .anyMatch(text -> text.endsWith("… to n2"));
   }
 
   @Test
