@@ -96,7 +96,7 @@ final class Analyzer {
     boolean hasCause = store.hasCrash() || findings.stream().anyMatch(Finding::isAgainstProgram);
     Optional<Outcome> outcome = run.map(Recording::outcome);
     Failures failures =
-        outcome.map(Outcome::failures).orElse(Failures.withoutCrashes(process -> "nodes"));
+        outcome.map(Outcome::failures).orElse(Failures.withoutCrashes(_ -> Failures.UNNAMED_NODES));
     List<String> excused =
         findings.stream()
             .filter(it -> it.is(FindingKind.SILENCED_BY_FAULT))

@@ -125,7 +125,7 @@ public final class Reasons {
           lastReply.containsKey(node)
               ? "to have stopped replying after " + lastReply.get(node).seconds() + " s"
               : "not to have replied";
-      String verb = node.equals("nodes") ? "seem" : "seems"; // a bare history names no node
+      String verb = node.equals(Failures.UNNAMED_NODES) ? "seem" : "seems";
       nodes.add(
           "%s %s %s: %s timed out".formatted(node, verb, last, Phrases.count(count, "operation")));
     });

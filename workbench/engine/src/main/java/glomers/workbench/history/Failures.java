@@ -12,6 +12,9 @@ import java.util.function.IntFunction;
  * @param nodeOf maps a client's process number to the name of its node
  */
 public record Failures(IntFunction<String> nodeOf, Crashes crashes) {
+  /** Stands for the node of every process if only the history is known, which names no nodes. */
+  public static final String UNNAMED_NODES = "nodes";
+
   /** Returns an instance for a history read from a file, where the crashes are unknown. */
   public static Failures withoutCrashes(IntFunction<String> nodeOf) {
     return new Failures(nodeOf, new Crashes(List.of()));

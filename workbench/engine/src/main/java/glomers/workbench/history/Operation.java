@@ -100,9 +100,9 @@ public record Operation(
   public String failure() {
     Object why = error.orElse("no reason given");
     if (why instanceof Collection<?> parts && !parts.isEmpty()) {
-      String name =
-          String.valueOf(parts.iterator().next()); // a code without a name is "error 1001"
-      return "replied with " + (name.startsWith("error ") ? name : "the error \"" + name + '"');
+      String name = String.valueOf(parts.iterator().next());
+      boolean isCode = name.startsWith(OperationRecorder.UNNAMED_ERROR);
+      return "replied with " + (isCode ? name : "the error \"" + name + '"');
     }
     return switch (String.valueOf(why)) {
       case NO_ANSWER -> "did not reply in time";

@@ -20,6 +20,9 @@ public interface OperationRecorder {
   /** The error of an operation that got a malformed reply. */
   String MALFORMED_ANSWER = "malformed-answer";
 
+  /** How a history names an error code that has no name: this prefix, then the code. */
+  String UNNAMED_ERROR = "error ";
+
   /** An operation began. */
   void invoked(int process, String function, Optional<Long> value);
 

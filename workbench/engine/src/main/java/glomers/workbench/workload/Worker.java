@@ -123,7 +123,10 @@ public final class Worker {
   private void refused(String function, Optional<Long> value, Reply.Refusal refusal) {
     Optional<ErrorCode> code =
         refusal.code().isPresent() ? ErrorCode.of(refusal.code().getAsInt()) : Optional.empty();
-    String unknown = refusal.code().isPresent() ? "error " + refusal.code().getAsInt() : "unknown";
+    String unknown =
+        refusal.code().isPresent()
+            ? OperationRecorder.UNNAMED_ERROR + refusal.code().getAsInt()
+            : "unknown";
     String name =
         code.map(known -> known.name().toLowerCase(Locale.ROOT).replace('_', '-')).orElse(unknown);
     List<String> error = List.of(name, refusal.text());
