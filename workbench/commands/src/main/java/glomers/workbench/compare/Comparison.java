@@ -235,7 +235,7 @@ public record Comparison(
             .map(id -> costs(id, grid));
     if (isOneScenario) {
       List<Row> rows = grid.rows(_ -> true);
-      System.out.print(Paint.stdout().table(ComparisonTable.of(rows)));
+      System.out.print(ComparisonTable.of(rows, Paint.stdout()));
       System.out.print(ComparisonTable.legend(rows) + Lesson.text(lessons, costs.isPresent()));
       costs.ifPresent(table -> System.out.print("\n" + Overview.costText(table, lessons)));
     } else {

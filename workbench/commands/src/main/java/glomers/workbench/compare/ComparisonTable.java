@@ -1,5 +1,6 @@
 package glomers.workbench.compare;
 
+import glomers.workbench.console.Paint;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Phrases;
@@ -19,12 +20,14 @@ import java.util.stream.Stream;
 
 /** A table of outcomes, one line each, at most 80 columns wide; their problems may be longer. */
 public final class ComparisonTable {
-  private static final String ROW = "%s %-7s %7s %9s %6s %6s %8s %7s %5s %s%n";
+  private static final String ROW = "%s %s %7s %9s %6s %6s %8s %7s %5s %s%n";
   private static final String HEADS =
       """
                missing     messages per     delay in ms         ms to
        verdict  values operation  value median  longest retries quiet%s
       """;
+
+  private static final int VERDICT_WIDTH = 7;
 
   /** The room for a name, in characters. A longer name gets a line of its own. */
   private static final int NAME_WIDTH = 9;
@@ -79,7 +82,7 @@ public final class ComparisonTable {
   }
 
   /** The table. The rows of one scenario must be adjacent. */
-  public static String of(List<Row> rows) {
+  public static String of(List<Row> rows, Paint paint) {
     StringBuilder table = new StringBuilder();
     String settings = "";
     int widest = nameWidth(rows.stream().map(Row::name));
@@ -94,7 +97,7 @@ public final class ComparisonTable {
         table.append(
             HEADS.formatted(scenario.targets().isPresent() ? " targets" : "").indent(width));
       }
-      table.append(line(row, width));
+      table.append(line(row, width, paint));
       String why = why(row);
       if (!why.isEmpty()) {
         table.append(new Line(INDENT, shortened(why)).wrapped()).append("\n");
@@ -123,13 +126,14 @@ public final class ComparisonTable {
         : scenario;
   }
 
-  private static String line(Row row, int width) {
+  private static String line(Row row, int width, Paint paint) {
     Outcome outcome = row.outcome;
     RunFigures figures = RunFigures.of(outcome);
+    String verdict = outcome.verdict().toString().toLowerCase(Locale.ROOT);
 
     return line(
         nameCell(row.name, width),
-        outcome.verdict().toString().toLowerCase(Locale.ROOT),
+        paint.as(outcome.verdict(), verdict) + " ".repeat(VERDICT_WIDTH - verdict.length()),
         figures.completed() ? figures.missing() : "-",
         ResultRows.messagesPerOperation(outcome),
         RunFigures.text(figures.messagesPerValue(), 1),

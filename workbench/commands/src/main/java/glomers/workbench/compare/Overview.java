@@ -67,7 +67,7 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
     rows.add(challenges.stream().map(it -> heading(it, isNarrow).get(0)).toList());
     rows.add(challenges.stream().map(it -> heading(it, isNarrow).get(1)).toList());
     for (Lesson lesson : lessons) {
-      Stream<String> cells = lesson.rows().stream().map(it -> cell(it.outcome()));
+      Stream<String> cells = lesson.rows().stream().map(it -> cell(it.outcome(), paint));
       rows.add(Stream.concat(cells, Stream.generate(() -> "-")).limit(challenges.size()).toList());
     }
     List<String> lines = Columns.ofWords(rows);
@@ -79,7 +79,7 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
     return "Results with seed "
         + seed()
         + ":\n"
-        + labelled(lessons, lines.stream().map(paint::cells).toList(), width(lines))
+        + labelled(lessons, lines, width(lines))
         + (showsMissing ? "  " + RunFigures.MISSING + "\n" : "")
         + (showsTargets && !targets.isEmpty()
             ? "  " + wrapped("targets: " + targets, 2) + "\n"
@@ -97,9 +97,9 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
         : List.of("challenge " + row.settings(), ScenarioText.difficulty(scenario));
   }
 
-  private String cell(Outcome outcome) {
+  private String cell(Outcome outcome, Paint paint) {
     if (outcome.verdict() == Verdict.VALID) {
-      return "valid"
+      return paint.as(Verdict.VALID, "valid")
           + outcome
               .targets()
               .filter(any -> showsTargets)
@@ -107,7 +107,9 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
               .orElse("");
     }
     int missing = missing(outcome);
-    return missing > 0 ? missing + " missing" : outcome.verdict().name().toLowerCase(Locale.ROOT);
+    return missing > 0
+        ? paint.as(Verdict.INVALID, missing + " missing")
+        : paint.as(outcome.verdict(), outcome.verdict().name().toLowerCase(Locale.ROOT));
   }
 
   /** Returns the number of missing values that a run's cell shows. */
@@ -170,7 +172,7 @@ record Overview(List<Lesson> lessons, Optional<CostTable> costs, boolean showsTa
   }
 
   private static int width(List<String> lines) {
-    return lines.stream().mapToInt(String::length).max().orElseThrow();
+    return lines.stream().mapToInt(Columns::width).max().orElseThrow();
   }
 
   /**

@@ -5,7 +5,6 @@ import static java.util.regex.Matcher.quoteReplacement;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.report.VerdictText;
 import java.util.Collection;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,10 +14,6 @@ import picocli.CommandLine.Help.Ansi.Style;
 
 /** Colours verdicts and the names of findings. Immutable. */
 public record Paint(Ansi ansi) {
-  private static final Pattern CELL =
-      Pattern.compile("(?m)^(.{9,14} )(valid|invalid|unknown)(?= +[\\d-])");
-  private static final Pattern GRID_CELL = Pattern.compile("(valid|invalid|unknown)|\\d+ missing");
-
   /** For STDOUT. */
   public static Paint stdout() {
     return new Paint(Terminal.ansi());
@@ -61,27 +56,9 @@ public record Paint(Ansi ansi) {
             found -> quoteReplacement(found.group(1) + paint(found.group(2), Style.fg_red)));
   }
 
-  /** A table with verdicts in its second column. */
-  public String table(String text) {
-    if (!ansi.enabled()) {
-      return text;
-    }
-    return CELL.matcher(text)
-        .replaceAll(found ->
-            quoteReplacement(
-                found.group(1) + paint(found.group(2), colour(verdict(found.group(2))))));
-  }
-
-  /** Colours the verdicts and the counts of missing values in a line of a grid. */
-  public String cells(String line) {
-    return GRID_CELL
-        .matcher(line)
-        .replaceAll(it ->
-            paint(it.group(), colour(it.group(1) == null ? Verdict.INVALID : verdict(it.group()))));
-  }
-
-  private static Verdict verdict(String word) {
-    return Verdict.valueOf(word.toUpperCase(Locale.ROOT));
+  /** Returns a text in the colour of a verdict. */
+  public String as(Verdict verdict, String text) {
+    return paint(text, colour(verdict));
   }
 
   private static Style colour(Verdict verdict) {

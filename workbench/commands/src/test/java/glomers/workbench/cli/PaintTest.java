@@ -72,16 +72,6 @@ class PaintTest {
     assertThat(paint.block(invalid, Verdict.INVALID, List.of())).isEqualTo(invalid);
   }
 
-  @Test
-  void a_table_has_its_verdicts_in_colour() {
-    String table = "3a        valid      0\n3b        invalid    3\n";
-    assertThat(new Paint(Ansi.ON).table(table))
-        .isEqualTo(
-            "3a        \u001b[32mvalid\u001b[0m      0\n"
-                + "3b        \u001b[31minvalid\u001b[0m    3\n");
-    assertThat(new Paint(Ansi.OFF).table(table)).isEqualTo(table);
-  }
-
   private String simulate(List<String> options, Map<String, String> environment, String... flags)
       throws Exception {
     String[] words = {"simulate", "relay", "--seed=3", "--topology=line", "--time-limit=5"};

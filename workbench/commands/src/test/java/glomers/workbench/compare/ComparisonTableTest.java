@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.common.protocol.Body;
+import glomers.workbench.console.Paint;
 import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.run.RelayNode;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Help.Ansi;
 
 /** The problem in a row of a comparison is what decided its verdict. */
 class ComparisonTableTest {
@@ -32,6 +34,20 @@ class ComparisonTableTest {
   @Test
   void a_valid_row_has_no_problem() {
     assertThat(why(schedule(), RelayNode::new)).isEmpty();
+  }
+
+  @Test
+  void verdicts_are_in_colour_and_keep_their_column() {
+    List<ComparisonTable.Row> rows =
+        List.of(
+            row(run(schedule(), RelayNode::new)),
+            row(run(schedule(cut("n1", "n0")), RelayNode::new)));
+    String coloured = ComparisonTable.of(rows, new Paint(Ansi.ON));
+
+    assertThat(coloured)
+        .contains(" \u001b[32mvalid\u001b[0m         0 ", " \u001b[31minvalid\u001b[0m       1 ");
+    assertThat(coloured.replaceAll("\\e\\[\\d+m", ""))
+        .isEqualTo(ComparisonTable.of(rows, new Paint(Ansi.OFF)));
   }
 
   @Test
@@ -95,15 +111,21 @@ class ComparisonTableTest {
   }
 
   private static String why(Outcome outcome) {
+    return ComparisonTable.why(row(outcome));
+  }
+
+  private static ComparisonTable.Row row(Outcome outcome) {
     RetransmissionCounter.Counts none = new RetransmissionCounter.Counts(0, true);
-    return ComparisonTable.why(new ComparisonTable.Row("", "", outcome, none, false, "the cause"));
+    return new ComparisonTable.Row("", "", outcome, none, false, "the cause");
   }
 
   private static String why(Schedule schedule, Supplier<NodeProgram> program) {
-    return why(
-        Simulation.run(
-            ScenarioBuilder.of(Challenge.C3B).nodes(2).seconds(3).schedule(schedule).build(),
-            program));
+    return why(run(schedule, program));
+  }
+
+  private static Outcome run(Schedule schedule, Supplier<NodeProgram> program) {
+    return Simulation.run(
+        ScenarioBuilder.of(Challenge.C3B).nodes(2).seconds(3).schedule(schedule).build(), program);
   }
 
   private static Schedule schedule(ScheduledFault... faults) {
