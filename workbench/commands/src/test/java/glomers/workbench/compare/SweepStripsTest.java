@@ -26,7 +26,7 @@ class SweepStripsTest {
 
     SweepStrips.Strip strip = SweepStrips.of(sweep).all();
 
-    assertThat(strip.median()).isEqualTo("501");
+    assertThat(strip.median().text()).isEqualTo("501");
     assertThat(strip.dots())
         .hasSize(200)
         .extracting(SweepStrips.Dot::seed)

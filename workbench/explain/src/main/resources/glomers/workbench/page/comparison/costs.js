@@ -54,7 +54,7 @@ export function costs({ programs, scenarios, sweeps, aimsAtTargets }) {
 function block(scenario, names, sweeps, targets) {
   const { runs, isSwept, seed } = scenario;
   // One seed's messages and delays would contradict the medians, so a swept scenario shows only the medians.
-  const medians = COSTS.filter((cost) => isSwept && cost.swept).map((cost) => ({ ...cost, cell: (p) => sweeps[p][cost.swept].median }));
+  const medians = COSTS.filter((cost) => isSwept && cost.swept).map((cost) => ({ ...cost, cell: (p) => sweeps[p][cost.swept].median.text }));
   const isTelling = (cost) => (cost.id === "msgs-per-op" ? targets : cost.swept ? !isSwept : runs.some((run) => cost.of(run) !== 0));
   const single = COSTS.filter(isTelling).map((cost) => ({ ...cost, cell: (p) => textOf(cost, runs[p]) }));
   const [fewest, most] = d3.extent(sweeps ?? [], (sweep) => sweep.runs);

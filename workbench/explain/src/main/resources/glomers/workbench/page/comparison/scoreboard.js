@@ -10,13 +10,13 @@ export function scoreboard({ programs, scenarios, aimsAtTargets, sweeps }, follo
     const run = scenario.runs[p];
     const [type, word] = verdictOf(run.results["valid?"]);
     const isExcused = programs[p].notWrittenFor.includes(scenario.name) && type !== "valid";
-    const seeds = scenario.isSwept && (scenarios.length === 1 || (type === "valid" && parseInt(sweeps[p].valid) < sweeps[p].runs));
+    const seeds = scenario.isSwept && (scenarios.length === 1 || (type === "valid" && sweeps[p].valid < sweeps[p].runs));
     return h(
       "td",
       { class: type },
       h("span", { class: "badge" }, word),
       run.intended || isExcused ? h("span", { class: "note" }, run.intended ? " as intended" : " not expected to pass") : null,
-      seeds ? h("span", { class: "note seeds-valid" }, ` with this seed; ${sweeps[p].valid} runs are valid`) : null,
+      seeds ? h("span", { class: "note seeds-valid" }, ` with this seed; ${sweeps[p].valid} of ${sweeps[p].runs} runs are valid`) : null,
       why(run, scenario, follow),
       showsTargets ? targets(run) : null,
       run.strictFindings.map((kind) => h("p", { class: "strict", title: "With --strict, this finding makes the run invalid." }, kind)),

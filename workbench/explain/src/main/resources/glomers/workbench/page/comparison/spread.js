@@ -4,10 +4,11 @@ import { h, tooltip } from "glomers/dom";
 import { legendOf } from "glomers/chart";
 
 /**
- * @typedef {{ seed: string, verdict: string, figure: string }} Dot
- * @typedef {{ median: string, dots: Dot[] }} Strip
- * @typedef {{ runs: number, valid: string, half: Strip, all: Strip, cost: Strip, bytes: Strip }} Sweep bytes is null if they were not counted
- * @typedef {(figure: string) => string} Position where a figure is on the axis, as CSS
+ * @typedef {{ text: string, number: number | null, isInfinite?: boolean }} Figure number is null if the figure is infinite or unknown
+ * @typedef {{ seed: string, verdict: string, figure: Figure }} Dot
+ * @typedef {{ median: Figure, dots: Dot[] }} Strip
+ * @typedef {{ runs: number, valid: number, half: Strip, all: Strip, cost: Strip, bytes: Strip }} Sweep bytes is null if they were not counted
+ * @typedef {(figure: Figure) => string} Position where a figure is on the axis, as CSS
  */
 
 const { d3 } = /** @type {any} */ (globalThis);
@@ -42,17 +43,18 @@ export function spread(names, sweeps, title) {
 /** @type {(key: "half" | "all" | "cost" | "bytes", title: string, names: string[], sweeps: Sweep[]) => HTMLElement} */
 function chart(key, title, names, sweeps) {
   const figures = sweeps.flatMap((sweep) => sweep[key].dots.map(({ figure }) => figure));
-  const beyond = ["for ever", "-"].filter((word) => figures.includes(word)).slice(0, 1);
-  const scale = d3.scaleLinear([0, d3.max(figures, Number) || 1], [0, beyond.length > 0 ? AXIS_END : 100]);
+  const unplaced = figures.find(({ isInfinite }) => isInfinite) ?? figures.find(({ number }) => number === null);
+  const beyond = unplaced ? [unplaced] : [];
+  const scale = d3.scaleLinear([0, d3.max(figures.map(({ number }) => number)) || 1], [0, beyond.length > 0 ? AXIS_END : 100]);
   /** @type {Position} */
-  const position = (figure) => `left: ${scale(Number(figure)) ?? BEYOND}%`;
-  const ticks = [...scale.ticks(3).map(String), ...beyond];
+  const position = ({ number }) => `left: ${number === null ? BEYOND : scale(number)}%`;
+  const ticks = [...scale.ticks(3).map((/** @type {number} */ number) => ({ text: String(number), number })), ...beyond];
   return h(
     "article",
     { id: `spread-${key}`, class: "block" },
     h("h4", {}, title),
     sweeps.map((sweep, p) => [
-      h("p", { class: "seeds-label" }, names[p], key === "bytes" ? ` (median: ${sweep.bytes.median})` : null),
+      h("p", { class: "seeds-label" }, names[p], key === "bytes" ? ` (median: ${sweep.bytes.median.text})` : null),
       h(
         "div",
         { class: "seeds", role: "img", "aria-label": `The runs of program "${names[p]}"` },
@@ -61,16 +63,16 @@ function chart(key, title, names, sweeps) {
         h("span", { class: "median", style: position(sweep[key].median) }),
       ),
     ]),
-    h("div", { class: "seeds-axis" }, ticks.map((tick) => h("span", { style: position(tick) }, tick))),
+    h("div", { class: "seeds-axis" }, ticks.map((tick) => h("span", { style: position(tick) }, tick.text))),
   );
 }
 
 /** @type {(run: Dot, i: number, position: Position) => HTMLElement} */
 function dot({ seed, verdict, figure }, i, position) {
   const [down, across] = SCATTER.map((step) => (0.5 + i * step) % 1);
-  const shift = Number.isNaN(Number(figure)) ? (across - 0.5) * 14 : 0;
+  const shift = figure.number === null ? (across - 0.5) * 14 : 0;
   /** @type {(event: Event) => void} */
-  const show = (event) => tooltip.show(event, `seed ${seed}: ${figure}, ${verdict}`);
+  const show = (event) => tooltip.show(event, `seed ${seed}: ${figure.text}, ${verdict}`);
   const style = `${position(figure)}; top: ${15 + down * 70}%; margin-left: ${shift}%`;
   return h("span", { class: `seed ${verdict}`, "data-seed": seed, style, pointerenter: show, click: show, pointerleave: () => tooltip.hide() });
 }

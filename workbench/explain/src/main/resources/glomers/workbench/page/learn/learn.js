@@ -159,15 +159,7 @@ function costTable(costs) {
   ];
 }
 
-/**
- * A command to copy, or a comment, which has nothing to copy.
- * @param {string} line
- */
-function nextLine(line) {
-  return line.startsWith("# ") ? h("p", {}, line.slice(2)) : commandLine(line);
-}
-
 /** @param {string[]} [commands] */
 function after(commands = []) {
-  return [commands.length > 0 ? section("next", "What comes next", commands.map(nextLine)) : null];
+  return [commands.length > 0 ? section("next", "What comes next", commands.map((command) => commandLine(command))) : null];
 }

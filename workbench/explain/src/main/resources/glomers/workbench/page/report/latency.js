@@ -4,12 +4,8 @@ import { count, millis, seconds } from "glomers/format";
 import { Chart, dots } from "glomers/chart";
 import { FATES } from "glomers/run";
 
-const KINDS = [
-  ["broadcast, ok", "broadcast"],
-  ["read, ok", "read"],
-  ["broadcast, not ok", "failed-broadcast"],
-  ["read, not ok", "failed-read"],
-];
+/** The legend's words for each kind of operation. */
+const KINDS = { broadcast: "broadcast, ok", read: "read, ok", "failed-broadcast": "broadcast, not ok", "failed-read": "read, not ok" };
 
 /** How long clients waited, by kind and outcome. */
 export function operationLatency(run, selection) {
@@ -21,18 +17,18 @@ export function operationLatency(run, selection) {
     id: "operation-latency",
     title: "How long clients waited for a reply",
     height: 130,
-    legend: KINDS.filter(([kind]) => present.has(kind)).map(([kind, type]) => [type, kind]),
+    legend: Object.entries(KINDS).filter(([kind]) => present.has(kind)),
     label: () => `Latency of ${count(operations.count, "operation")} over time. The maximum is ${millis(most)}.`,
     draw(chart) {
       const shown = d3.range(operations.count).filter((i) => isIn(operations.begin(i), selection.window));
       chart.note.textContent = operations.count < operations.total ? `Only the first ${operations.count} of ${operations.total} operations are shown.` : "";
-      if (most === 0 && [...present].every((kind) => kind.endsWith(", ok"))) {
+      if (most === 0 && d3.range(operations.count).every((i) => operations.outcome(i) === "ok")) {
         return operations.count === 0 ? "There were no client operations." : operations.count < operations.total ? `Each of the first ${count(operations.count, "operation")} took 0 ms.` : "No client waited for a reply: every operation took 0 ms.";
       }
       const y = latencyScale(most, chart.height);
       chart.y(y, tickText);
-      for (const [kind, type] of KINDS) {
-        dots(chart.plot, type, shown.filter((i) => operations.kind(i) === kind).map((i) => [chart.x(operations.begin(i)), y(took(i))]));
+      for (const kind of Object.keys(KINDS)) {
+        dots(chart.plot, kind, shown.filter((i) => operations.kind(i) === kind).map((i) => [chart.x(operations.begin(i)), y(took(i))]));
       }
       nearest(chart, shown, (i) => [operations.begin(i), took(i)], y, (i) => [
         `${operations.isRead(i) ? "read" : `broadcast ${operations.value(i)}`}: ${run.nodes[operations.node(i)] ?? "the node"} ${operations.outcome(i) === "ok" ? "replied" : operations.outcome(i)}`,

@@ -48,8 +48,8 @@ export class Operations {
     return (this.#positions[log].get(value) ?? Infinity) < this.columns.shown[i];
   }
 
-  /** The kind, for legends: such as "read, ok". */
+  /** The kind, as a CSS class, such as "read" or "failed-broadcast". */
   kind(i) {
-    return `${this.isRead(i) ? "read" : "broadcast"}, ${this.outcome(i) === "ok" ? "ok" : "not ok"}`;
+    return `${this.outcome(i) === "ok" ? "" : "failed-"}${this.isRead(i) ? "read" : "broadcast"}`;
   }
 }
