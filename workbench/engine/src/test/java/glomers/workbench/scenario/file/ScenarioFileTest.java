@@ -185,7 +185,7 @@ class ScenarioFileTest {
           {"rate": 1e400}                            | "rate" must be from 0.001 to 1000000
           {"time-limit": "86400.1 s"}                | "time-limit" must be from 0 to 86400 seconds
           {"nemesis-interval": "0 s"}                | "nemesis-interval" must be more than 0
-          {"nemesis": ["loss"], "nemesis-interval": "0.1 ms"} | a test can have at most 10000 intervals
+          {"nemesis": ["loss"], "nemesis-interval": "0.1 ms"} | "nemesis-interval" is too short for this "time-limit": a test can have at most 10000 intervals
           {"repeat-values": 1e400}                   | "repeat-values" is "Infinity"; expected true, false, or a fraction
           {"availability": 1e400}                    | "availability" must be 'total' or a fraction
           {"seed": 7.5}                              | "seed" is 7.5; expected a whole number
