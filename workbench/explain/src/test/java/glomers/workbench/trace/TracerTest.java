@@ -180,6 +180,22 @@ class TracerTest {
   }
 
   @Test
+  void a_restart_shows_what_a_constructor_reads_from_the_disk(@TempDir Path other)
+      throws Exception {
+    String log =
+        """
+        class Log {
+          final List<String> saved = new ArrayList<>();
+          Log(Node node) { saved.addAll(node.disk().records()); }
+        }
+        """;
+    String text = PROGRAM.replace("this.node = node;", "this.node = node; new Log(node);") + log;
+
+    assertThat(trace(compiled(other, text), "parses", "crash").orElseThrow().lines(120))
+        .anyMatch(line -> line.contains("saved: [] -> "));
+  }
+
+  @Test
   void the_terminal_tells_where_the_value_went_and_where_it_stopped() throws Exception {
     assertGolden("cleared-outbox", text("clears"));
     assertThat(trace("clears", "cut 0.4").orElseThrow().mark().orElseThrow().line()).isEqualTo(5);
