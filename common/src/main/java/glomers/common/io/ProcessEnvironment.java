@@ -13,7 +13,6 @@ import java.util.Random;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -69,9 +68,9 @@ final class ProcessEnvironment implements Environment {
   }
 
   @Override
-  public void debug(Supplier<String> text) {
+  public void debug(LogEntry entry) {
     if (LogLevel.isDebug()) {
-      log(text.get());
+      report(entry);
     }
   }
 
@@ -106,8 +105,7 @@ final class ProcessEnvironment implements Environment {
     try {
       task.run();
     } catch (RuntimeException | Error e) {
-      log.println(new LogEntry.TimerFailed(false).text());
-      e.printStackTrace(log);
+      report(new LogEntry.TimerFailed(false, e));
     }
   }
 }

@@ -171,11 +171,7 @@ public final class StdioNode {
     try {
       node.receive(message);
     } catch (Error e) {
-      synchronized (log) { // keeps the entry and its stack trace together
-        log.println(
-            new LogEntry.HandlerFailed(MessageCodec.text(message.body()), message.src()).text());
-        e.printStackTrace(log);
-      }
+      log.println(new LogEntry.HandlerFailed(message.body(), message.src(), e).text());
       if (message.inReplyTo().isEmpty()) {
         Request<Body> request =
             new Request<>(message.src(), message.dest(), message.msgId(), message.body());

@@ -2,7 +2,6 @@ package glomers.common.node;
 
 import glomers.common.protocol.Message;
 import java.time.Duration;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -35,8 +34,13 @@ public interface Environment {
   /** Writes one or more lines to the node's log. */
   void log(String text);
 
-  /** Writes a line to the node's log if its level is {@code debug}. */
-  default void debug(Supplier<String> text) {}
+  /** Receives an entry that belongs in the node's log. */
+  default void report(LogEntry entry) {
+    log(entry.text());
+  }
+
+  /** Receives an entry that belongs in the log only if its level is {@code debug}. */
+  default void debug(LogEntry entry) {}
 
   /** The lines that were stored before the node was started. Called once at most. */
   default String stored() {

@@ -1,7 +1,5 @@
 package glomers.common.node;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -38,12 +36,6 @@ final class FailureLog {
     this.environment = environment;
   }
 
-  void add(String what, Throwable failure) {
-    StringWriter text = new StringWriter();
-    failure.printStackTrace(new PrintWriter(text, true));
-    environment.log(what + "\n" + text.toString().stripTrailing());
-  }
-
   void timerSet() {
     HAS_SET_TIMER.set(true);
   }
@@ -59,7 +51,7 @@ final class FailureLog {
     try {
       task.run();
     } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
-      add(new LogEntry.TimerFailed(!HAS_SET_TIMER.get()).text(), e);
+      environment.report(new LogEntry.TimerFailed(!HAS_SET_TIMER.get(), e));
     }
     look();
   }
@@ -106,7 +98,7 @@ final class FailureLog {
         addCallback(error.getCause(), seen);
       }
     } else if (logged.add(error)) {
-      add(new LogEntry.CallbackFailed().text(), error);
+      environment.report(new LogEntry.CallbackFailed(error));
     }
   }
 

@@ -2,68 +2,79 @@ package glomers.common.node;
 
 import glomers.common.protocol.Body;
 import glomers.common.protocol.MessageCodec;
-import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 
 /**
- * An entry in a node's log that the workbench understands. An entry of level {@code debug} is
- * passed to {@link Environment#debug} as it is. Not for use by programs. Immutable.
+ * Something that the library reports to its {@link Environment}. A process writes the entry's text
+ * to STDERR; a simulation also uses its data to explain a run. Not for use by programs.
  */
-public sealed interface LogEntry extends Supplier<String> {
-  /** Returns the first line of this entry, as written to the log. */
+public sealed interface LogEntry {
+  /** Returns this entry as it is written to a log. */
   String text();
 
-  @Override
-  default String get() {
-    return text();
-  }
+  /** An exception that the library has caught. Its text ends with the stack trace. */
+  sealed interface Failure extends LogEntry {
+    Throwable thrown();
 
-  /** Reports that a handler threw an exception. The stack trace follows in the log. */
-  record HandlerFailed(String body, String src) implements LogEntry {
-    private static final Pattern LINE = Pattern.compile("a handler failed on (.*) from (\\S+)");
+    /** Says what failed, in one line. */
+    String heading();
 
     @Override
-    public String text() {
-      return "a handler failed on " + body + " from " + src;
+    default String text() {
+      StringWriter trace = new StringWriter();
+      thrown().printStackTrace(new PrintWriter(trace, true));
+      return heading() + "\n" + trace.toString().stripTrailing();
+    }
+  }
+
+  record HandlerFailed(Body body, String src, Throwable thrown) implements Failure {
+    @Override
+    public String heading() {
+      return "a handler failed on " + MessageCodec.text(body) + " from " + src;
     }
   }
 
   /**
-   * Reports that a timer task threw an exception. The stack trace follows in the log.
-   *
    * @param wasLast true if the task did not set another timer before it failed
    */
-  record TimerFailed(boolean wasLast) implements LogEntry {
+  record TimerFailed(boolean wasLast, Throwable thrown) implements Failure {
     @Override
-    public String text() {
-      return wasLast
-          ? "a timer task threw an exception, and had set no other timer"
-          : "a timer task threw an exception";
+    public String heading() {
+      return "a timer task threw an exception" + (wasLast ? ", and had set no other timer" : "");
     }
   }
 
-  /** Reports that an RPC callback threw an exception. The stack trace follows in the log. */
-  record CallbackFailed() implements LogEntry {
+  record CallbackFailed(Throwable thrown) implements Failure {
     @Override
-    public String text() {
+    public String heading() {
       return "a callback of an RPC threw an exception";
     }
   }
 
-  /** Reports that an RPC's reply type can't be read from JSON. The exception follows in the log. */
-  record ReplyUnreadable(String src) implements LogEntry {
-    private static final Pattern LINE =
-        Pattern.compile("a reply from (\\S+) can't be converted to a record");
-
+  /** An RPC's reply type can't be read from JSON. */
+  record ReplyUnreadable(String src, Throwable thrown) implements Failure {
     @Override
-    public String text() {
+    public String heading() {
       return "a reply from " + src + " can't be converted to a record";
     }
   }
 
-  /** Reports that an RPC timed out without a reply. */
+  record Refused(String src, Body.Error error) implements LogEntry {
+    @Override
+    public String text() {
+      return "refused a request from " + src + ": " + error.text();
+    }
+  }
+
+  record ReplyNotSent() implements LogEntry {
+    @Override
+    public String text() {
+      return "node.reply sends nothing because the request has no msg_id";
+    }
+  }
+
+  /** An RPC timed out without a reply. */
   record Expired(long request, String dest, long millis) implements LogEntry {
     @Override
     public String text() {
@@ -71,7 +82,7 @@ public sealed interface LogEntry extends Supplier<String> {
     }
   }
 
-  /** Reports that a reply was ignored because no RPC was waiting for it. */
+  /** A reply was ignored because no RPC was waiting for it. */
   record Ignored(String src, long request, Body body) implements LogEntry {
     @Override
     public String text() {
@@ -80,20 +91,21 @@ public sealed interface LogEntry extends Supplier<String> {
     }
   }
 
-  /** Parses the first line of an entry about an exception. Returns empty for any other line. */
-  static Optional<LogEntry> parse(String line) {
-    for (LogEntry entry :
-        new LogEntry[] {new TimerFailed(true), new TimerFailed(false), new CallbackFailed()}) {
-      if (entry.text().equals(line)) {
-        return Optional.of(entry);
-      }
+  /** A reply fails its RPC, although it is not an error. */
+  record WrongReply(String wanted, String src, Body body) implements LogEntry {
+    @Override
+    public String text() {
+      return "an RPC fails because it expects %s, but %s replied with %s"
+          .formatted(wanted, src, MessageCodec.text(body));
     }
-    Matcher match = HandlerFailed.LINE.matcher(line);
-    if (match.matches()) {
-      return Optional.of(new HandlerFailed(match.group(1), match.group(2)));
+  }
+
+  /** A reply completed its RPC, but the program may expect it in a handler. */
+  record Completed(boolean hasCallback) implements LogEntry {
+    @Override
+    public String text() {
+      String rpc = hasCallback ? "an RPC" : "an RPC that has no callback";
+      return "the reply completes " + rpc + ", and handlers don't get replies";
     }
-    return match.usePattern(ReplyUnreadable.LINE).matches()
-        ? Optional.of(new ReplyUnreadable(match.group(1)))
-        : Optional.empty();
   }
 }

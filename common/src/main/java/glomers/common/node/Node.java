@@ -51,7 +51,7 @@ public final class Node {
   /** Replies to a request. If the request has no {@code msg_id}, nothing is sent. */
   public void reply(Request<?> request, Body body) {
     if (request.msgId().isEmpty()) {
-      runtime.environment.debug(() -> "node.reply sends nothing because the request has no msg_id");
+      runtime.environment.debug(new LogEntry.ReplyNotSent());
     }
     runtime.reply(request, body);
   }

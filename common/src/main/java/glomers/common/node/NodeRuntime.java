@@ -186,14 +186,13 @@ public final class NodeRuntime {
         registration.handle(request, body);
       }
     } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
-      failures.add(
-          new LogEntry.HandlerFailed(MessageCodec.text(request.body()), request.src()).text(), e);
+      environment.report(new LogEntry.HandlerFailed(request.body(), request.src(), e));
       reply(request, new Body.Error(ErrorCode.CRASH, e.toString()));
     }
   }
 
   private void refuse(Request<?> request, Body.Error error) {
-    environment.log("refused a request from " + request.src() + ": " + error.text());
+    environment.report(new LogEntry.Refused(request.src(), error));
     reply(request, error);
   }
 }

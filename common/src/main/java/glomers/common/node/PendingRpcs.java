@@ -122,11 +122,13 @@ final class PendingRpcs {
           body = RecordMapper.read(unbound, replyType);
         }
       } catch (IllegalArgumentException e) {
-        failures.add(new LogEntry.ReplyUnreadable(dest).text(), e);
+        environment.report(new LogEntry.ReplyUnreadable(dest, e));
         body = new Body.Error(ErrorCode.CRASH, e.toString());
       }
       if (replyType.isInstance(body)) {
-        explainUnusedReply(wanted);
+        if (!stage.hasCallback() || hasHandler.test(wanted)) {
+          environment.debug(new LogEntry.Completed(stage.hasCallback()));
+        }
         stage.complete(replyType.cast(body));
         return;
       }
@@ -139,29 +141,20 @@ final class PendingRpcs {
       }
     }
 
-    /** Writes a debug line if the program may expect this reply in a handler. */
-    private void explainUnusedReply(String type) {
-      if (!stage.hasCallback() || hasHandler.test(type)) {
-        String rpc = stage.hasCallback() ? "an RPC" : "an RPC that has no callback";
-        environment.debug(() -> "the reply completes " + rpc + ", and handlers don't get replies");
-      }
-    }
-
     /**
      * Logs a reply that fails this RPC without being an error. Only the first reply of each wrong
      * type is logged at the usual level, because retries may cause thousands.
      */
     private void logUnexpectedReply(String wanted, Body body) {
       String type = body instanceof Unreadable bad ? bad.type() : MessageCodec.typeOf(body);
-      String format = "an RPC fails because it expects %s, but %s replied with %s";
-      Supplier<String> text = () -> format.formatted(wanted, dest, MessageCodec.text(body));
+      LogEntry entry = new LogEntry.WrongReply(wanted, dest, body);
       boolean isWrongType = !type.equals(wanted) && !type.equals("error");
       if (isWrongType
           && loggedMismatches.size() < MAX_MISMATCHES
           && loggedMismatches.add(List.of(wanted, type))) {
-        environment.log(text.get());
+        environment.report(entry);
       } else {
-        environment.debug(text);
+        environment.debug(entry);
       }
     }
 

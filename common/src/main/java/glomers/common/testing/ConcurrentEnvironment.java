@@ -6,6 +6,7 @@ import glomers.common.protocol.Message;
 import glomers.common.protocol.RecordMapper;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -25,9 +26,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An environment for many threads at once. Messages gather in a list. Time stands still: a timer's
@@ -40,6 +40,7 @@ public final class ConcurrentEnvironment implements Environment {
 
   private final Queue<Message> sent = new ConcurrentLinkedQueue<>();
   private final Queue<String> log = new ConcurrentLinkedQueue<>();
+  private final Queue<LogEntry.Failure> failures = new ConcurrentLinkedQueue<>();
   private final NavigableMap<Long, Runnable> timers = new ConcurrentSkipListMap<>(); // by number
   private final AtomicLong timerCount = new AtomicLong();
   private final RandomGenerator random = new Random(0);
@@ -116,6 +117,14 @@ public final class ConcurrentEnvironment implements Environment {
     log.add(text);
   }
 
+  @Override
+  public void report(LogEntry entry) {
+    log(entry.text());
+    if (entry instanceof LogEntry.Failure failure) {
+      failures.add(failure);
+    }
+  }
+
   /** The messages sent since the last call. The messages of one thread are in order. */
   public List<Message> takeSent() {
     List<Message> taken = new ArrayList<>();
@@ -138,23 +147,24 @@ public final class ConcurrentEnvironment implements Environment {
    * @throws AssertionError with the start of the log's entry, and the program's line in it
    */
   void assertNoException(Class<?> program) {
-    for (String entry : log) {
-      if (entry.lines().findFirst().flatMap(LogEntry::parse).isPresent()) {
-        throw new AssertionError(quote(entry, program));
+    LogEntry.Failure first = failures.peek();
+    if (first != null) {
+      String quote = first.text().lines().limit(2).collect(Collectors.joining(": "));
+      if (quote.length() > MAX_QUOTED_CHARS) {
+        quote = quote.substring(0, MAX_QUOTED_CHARS) + "...";
       }
+      throw new AssertionError(quote + location(first.thrown(), program));
     }
   }
 
-  private static String quote(String entry, Class<?> program) {
-    String quote = entry.lines().limit(2).collect(Collectors.joining(": "));
-    if (quote.length() > MAX_QUOTED_CHARS) {
-      quote = quote.substring(0, MAX_QUOTED_CHARS) + "...";
-    }
-    Matcher frame =
-        Pattern.compile(Pattern.quote(program.getName()) + "[.$]\\S+\\(\\S+:\\d+\\)")
-            .matcher(entry);
-    String location = frame.find() ? "\n  in " + frame.group() : "";
-    return quote + location;
+  private static String location(Throwable thrown, Class<?> program) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .takeWhile(new HashSet<>()::add) // causes may form a cycle
+        .flatMap(cause -> Stream.of(cause.getStackTrace()))
+        .filter(frame -> (frame.getClassName() + "$").startsWith(program.getName() + "$"))
+        .findFirst()
+        .map(frame -> "\n  in " + frame)
+        .orElse("");
   }
 
   /**

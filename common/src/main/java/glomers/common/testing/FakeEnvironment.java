@@ -1,6 +1,7 @@
 package glomers.common.testing;
 
 import glomers.common.node.Environment;
+import glomers.common.node.LogEntry;
 import glomers.common.protocol.Message;
 import glomers.common.protocol.RecordMapper;
 import java.time.Duration;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -60,8 +60,8 @@ public final class FakeEnvironment implements Environment {
   }
 
   @Override
-  public void debug(Supplier<String> text) {
-    debugLog.add(text.get());
+  public void debug(LogEntry entry) {
+    debugLog.add(entry.text());
   }
 
   /**

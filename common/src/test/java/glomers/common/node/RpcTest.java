@@ -168,9 +168,7 @@ class RpcTest {
         .containsExactly(
             start + "broadcast_ok, but n1 replied with {\"type\":\"read_ok\",\"messages\":[]}",
             start + "broadcast_ok, but n1 replied with {\"type\":\"read\"}",
-            start + "read_ok, but n1 replied with {\"type\":\"read\"}")
-        .as("ordinary lines, which report no exception")
-        .allMatch(line -> LogEntry.parse(line).isEmpty());
+            start + "read_ok, but n1 replied with {\"type\":\"read\"}");
     assertThat(environment.debugLog()).singleElement().asString().contains("[7]");
   }
 

@@ -41,17 +41,17 @@ class ConcurrentEnvironmentTest {
 
   @Test
   void the_check_of_the_log_names_the_first_exception_and_the_programs_line() {
-    environment.log(
-        """
-        a timer task threw an exception
-        java.lang.NullPointerException: dest
-        \tat java.base/java.util.Objects.requireNonNull(Objects.java:235)
-        \tat org.library.Helper.send(Helper.java:80)
-        \tat %1$s.retry(Mine.java:12)
-        \tat %1$s.lambda$start$0(Mine.java:7)
-        """
-            .formatted(getClass().getName()));
-    environment.log("a later entry");
+    Throwable thrown = new NullPointerException("dest");
+    thrown.setStackTrace(
+        new StackTraceElement[] {
+          new StackTraceElement("org.library.Helper", "send", "Helper.java", 80),
+          new StackTraceElement(getClass().getName(), "retry", "Mine.java", 12),
+          new StackTraceElement(getClass().getName(), "lambda$start$0", "Mine.java", 7)
+        });
+    environment.log("a timer task threw an exception"); // only the program's own words
+    environment.report(new LogEntry.Refused("c1", new Body.Error(10, "no handler")));
+    environment.report(new LogEntry.TimerFailed(false, thrown));
+    environment.report(new LogEntry.CallbackFailed(new Error("a later entry")));
     assertThatExceptionOfType(AssertionError.class)
         .isThrownBy(() -> environment.assertNoException(getClass()))
         .withMessage(
@@ -62,11 +62,13 @@ class ConcurrentEnvironmentTest {
 
   @Test
   void the_check_of_the_log_shortens_a_long_entry() {
-    String entry = new LogEntry.HandlerFailed("7".repeat(5000), "c1").text();
-    environment.log(entry);
+    Throwable thrown = new Error("7".repeat(5000));
+    thrown.setStackTrace(new StackTraceElement[0]);
+    LogEntry entry = new LogEntry.CallbackFailed(thrown);
+    environment.report(entry);
     assertThatExceptionOfType(AssertionError.class)
         .isThrownBy(() -> environment.assertNoException(getClass()))
-        .withMessage(entry.substring(0, 400) + "...");
+        .withMessage(entry.text().replace("\n", ": ").substring(0, 400) + "...");
   }
 
   @Test

@@ -153,6 +153,7 @@ final class Histories {
                 List.of(),
                 explanations,
                 ResultRows.of(result, 0),
+                result.stats(),
                 VerdictText.STRICT))
         .isNotBlank();
     Map<String, Object> results = Results.of(result, reasons, explanations, "repeat");

@@ -194,15 +194,17 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
     Verdict verdict = run.verdict();
     List<Row> rows = run.history().isEmpty() && run.recording().isEmpty() ? List.of() : rows(run);
 
-    String block = VerdictText.block(judgement(run), List.of(), run.explanations(), rows, strictly);
+    String block =
+        VerdictText.block(
+            judgement(run), List.of(), run.explanations(), rows, run.checked().stats(), strictly);
     Paint paint = Paint.stdout();
     System.out.print(paint.block(block, verdict, findings.stream().map(Finding::kind).toList()));
     page.ifPresent(written -> System.out.println(Row.exact("report", written)));
     if (run.lacksCause()) {
       String none = run.quotesError() ? "" : "We found no cause for the missing replies. ";
-      boolean isInit = findings.stream().anyMatch(it -> it.message().contains("an init message"));
+
       System.out.println(
-          new Row("next", none + (isInit ? SLOW_START : "") + WATCH) + "\n  " + test);
+          new Row("next", none + (run.endedInInit() ? SLOW_START : "") + WATCH) + "\n  " + test);
     }
     Verdict targets = withTargets(run).map(Outcome::targetsVerdict).orElse(run.targetsVerdict());
     System.out.println(luck(run).map(Lines::wrapped).orElse(paint.lastLine(verdict, targets)));

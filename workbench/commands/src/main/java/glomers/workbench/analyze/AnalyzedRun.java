@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param missing the number of missing values; a history alone does not show it
  * @param lacksCause whether a Maelstrom run is missing replies, and no cause was found
  * @param quotesError whether a finding quotes an error from a node's log
+ * @param endedInInit whether Maelstrom gave up waiting for a reply to {@code init}
  * @param lacksGnuplot whether Maelstrom could not draw its plots
  */
 record AnalyzedRun(
@@ -34,6 +35,7 @@ record AnalyzedRun(
     List<Explanation> explanations,
     boolean lacksCause,
     boolean quotesError,
+    boolean endedInInit,
     boolean lacksGnuplot) {
   /** The verdict on the stored targets. Valid if there are none. */
   Verdict targetsVerdict() {

@@ -6,6 +6,7 @@ import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.report.Results;
 import glomers.workbench.run.TargetsResult;
+import glomers.workbench.scenario.Targets;
 import glomers.workbench.text.DeepJson;
 import glomers.workbench.text.Printable;
 import glomers.workbench.values.Explanation;
@@ -60,7 +61,7 @@ public record StoredResults(
                       .map(StoredResults::explanation)
                       .toList(),
                   results.optional(Results.MISSING_COUNT).map(JsonNode::asInt),
-                  unmetTargets(results.path("targets"))));
+                  unmetTargets(results.path("targets"), checked)));
     } catch (IOException | JacksonException e) {
       return Optional.empty(); // the history can be judged without them
     }
@@ -85,12 +86,18 @@ public record StoredResults(
     return Results.json(stored).equals(Results.json(computed));
   }
 
-  private static Optional<TargetsResult> unmetTargets(JsonNode stored) {
+  private static Optional<TargetsResult> unmetTargets(JsonNode stored, CheckResult checked) {
+    Targets targets =
+        new Targets(
+            stored.path("msgs-per-op-under").asDouble(0),
+            stored.path("median-ms-under").asLong(0),
+            stored.path("max-ms-under").asLong(0));
+    boolean isSlow = targets.areMissedBy(checked.workload().stableLatencies());
     List<String> reasons = stored.path("reasons").valueStream().map(StoredResults::text).toList();
     return Stream.of(TargetsResult.Status.MISSED, TargetsResult.Status.IN_DOUBT)
         .filter(status -> status.toString().equals(stored.path("status").asString("")))
         .findFirst()
-        .map(status -> new TargetsResult(status, reasons, List.of()));
+        .map(status -> new TargetsResult(status, reasons, List.of(), isSlow));
   }
 
   private static List<Finding> findings(JsonNode results) {

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 
 /** Makes parts and executable files ready to run. */
 public final class Programs {
@@ -103,15 +102,13 @@ public final class Programs {
   public static void checkArgs(SystemUnderTest system) throws UserException {
     Optional<Supplier<NodeProgram>> program = system.inProcess();
     if (program.isPresent()) {
-      Optional<TrialStart.Problem> problem = TrialStart.of(program.get(), system.args());
+      Optional<TrialStart.Problem> problem =
+          TrialStart.of(system.label(), program.get(), system.args());
       if (problem.isPresent()) {
         throw UserException.badArgument(
             problem.get().isOfArguments()
                 ? "invalid node arguments: " + problem.get().text()
-                : problem
-                    .get()
-                    .text()
-                    .replaceFirst("^the program", Matcher.quoteReplacement(system.label())));
+                : problem.get().text());
       }
     }
   }

@@ -22,7 +22,7 @@ class PaintTest {
             new Paint(Ansi.OFF)
                 .lastLine(
                     Verdict.VALID,
-                    new TargetsResult(TargetsResult.Status.IN_DOUBT, List.of(), List.of())
+                    new TargetsResult(TargetsResult.Status.IN_DOUBT, List.of(), List.of(), false)
                         .verdict()))
         .isEqualTo("Valid, but the machine was too busy to judge the targets.");
   }

@@ -11,6 +11,8 @@ import glomers.workbench.checker.Reasons;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.compare.ComparisonTable;
 import glomers.workbench.correct.FanOut;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.History;
 import glomers.workbench.history.Operation;
@@ -41,6 +43,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -142,6 +145,25 @@ class NoVerdictWithoutReasonTest {
               ComparisonTable.why(
                   new ComparisonTable.Row("", "", outcome, retries.counts(), false, "")))
           .isNotEmpty();
+      Judgement live = Judgement.of(outcome);
+      assertThat(
+              Judgement.ofStored(
+                      live.verdict(),
+                      outcome.findings(),
+                      live.missing(),
+                      live.values(),
+                      Optional.empty())
+                  .decisive())
+          .as("the cause, once the run is stored")
+          .isEqualTo(live.decisive());
+    }
+    for (Finding finding : outcome.findings()) {
+      assertThat(finding.locations()).isEqualTo(SourceLocation.findIn(finding.message()));
+      Pattern.compile("\\bvalue (\\d+)")
+          .matcher(finding.message())
+          .results()
+          .limit(1)
+          .forEach(named -> assertThat(finding.value()).hasValue(Long.parseLong(named.group(1))));
     }
   }
 

@@ -100,31 +100,25 @@ public final class Anomalies {
     if (reading.repeated().isPresent() && !(isPadded && reading.values().equals(List.of(0L, 0L)))) {
       OptionalLong own = duplicatedByNodes(reading);
       long value = own.orElse(reading.repeated().getAsLong());
-      report(
-          node,
-          own.isPresent() ? FindingKind.DUPLICATED_BY_NODES : FindingKind.DUPLICATE_IN_READ,
-          zeros.orElse("showed value " + value + " more than once"),
-          read);
+      FindingKind kind =
+          own.isPresent() ? FindingKind.DUPLICATED_BY_NODES : FindingKind.DUPLICATE_IN_READ;
+      String text = zeros.orElse("showed value " + value + " more than once");
+      listener.accept(inRead(node, kind, text, read).withValue(value));
     }
     reading
         .other()
-        .ifPresent(value ->
-            report(
-                node,
-                FindingKind.UNEXPECTED_VALUE,
-                "showed " + value + ", which nobody had broadcast (values must be whole numbers)",
-                read));
+        .map(value ->
+            "showed " + value + ", which nobody had broadcast (values must be whole numbers)")
+        .ifPresent(text -> listener.accept(inRead(node, FindingKind.UNEXPECTED_VALUE, text, read)));
     RegressionTracker shown = shownBy.computeIfAbsent(node, first -> new RegressionTracker());
     List<Long> fresh = shown.add(read);
     for (Long value : fresh) {
       if (!broadcast.contains(value)) {
-        report(
-            node,
-            FindingKind.UNEXPECTED_VALUE,
+        String text =
             zeros
-                .filter(text -> value == 0)
-                .orElse("showed value " + value + ", which nobody had broadcast"),
-            read);
+                .filter(_ -> value == 0)
+                .orElse("showed value " + value + ", which nobody had broadcast");
+        listener.accept(inRead(node, FindingKind.UNEXPECTED_VALUE, text, read).withValue(value));
       }
     }
     long life = // a node that comes back without its values may get them from others
@@ -179,7 +173,9 @@ public final class Anomalies {
     String text =
         "%s showed value %s in the read at %s, but not in the read at %s%s"
             .formatted(node, missing.value(), at(missing.shownBy()), at(read), others);
-    add(node, FindingKind.FORGOTTEN_VALUE, text, List.of(missing.shownBy(), read));
+    List<Read> reads = List.of(missing.shownBy(), read);
+    listener.accept(
+        about(node, FindingKind.FORGOTTEN_VALUE, text, reads).withValue(missing.value()));
   }
 
   private void compareLastReads(long finalReads) {
@@ -193,24 +189,21 @@ public final class Anomalies {
           all.stream().filter(value -> !read.completion().reading().contains(value)).toList();
       if (!missing.isEmpty()) {
 
-        report(
-            node,
-            FindingKind.NOT_EVERYWHERE,
-            "lacked values that other nodes had at the end: " + Phrases.list(missing, 5),
-            read);
+        String text = "lacked values that other nodes had at the end: " + Phrases.list(missing, 5);
+        listener.accept(inRead(node, FindingKind.NOT_EVERYWHERE, text, read));
       }
     });
   }
 
-  private void report(String node, FindingKind kind, String text, Read read) {
-    add(node, kind, "in the read at " + at(read) + ", " + node + " " + text, List.of(read));
+  private static Finding inRead(String node, FindingKind kind, String text, Read read) {
+    return about(
+        node, kind, "in the read at " + at(read) + ", " + node + " " + text, List.of(read));
   }
 
-  private void add(String node, FindingKind kind, String text, List<Read> reads) {
+  private static Finding about(String node, FindingKind kind, String text, List<Read> reads) {
     List<Long> times = reads.stream().map(read -> read.invocation().time()).toList();
     OptionalLong repeated = reads.get(0).completion().reading().repeated();
-    Finding finding = new Finding(kind, Optional.of(node), text);
-    listener.accept(finding.about(new Finding.Reads(times, repeated)));
+    return new Finding(kind, Optional.of(node), text).about(new Finding.Reads(times, repeated));
   }
 
   private static String at(Read read) {

@@ -2,19 +2,24 @@ package glomers.workbench.cluster;
 
 import glomers.common.node.LogEntry;
 import glomers.common.node.RpcException;
+import glomers.common.protocol.MessageCodec;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.finding.Phrases;
+import glomers.workbench.finding.Located;
 import glomers.workbench.finding.SourceLocation;
-import java.util.ArrayList;
+import glomers.workbench.guard.ProgramFrames;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * An exception that a program threw, as the log of its node has it. Immutable.
+ * An exception that a program threw, and that its node survived. Immutable.
  *
  * @param time when, on the test's clock, in nanoseconds; a process logs no times
  * @param source what threw it
@@ -33,7 +38,7 @@ public record LoggedException(
     String message,
     String exception,
     Optional<SourceLocation> place,
-    Optional<String> cause,
+    Optional<Thrown> cause,
     boolean ended,
     String quote) {
 
@@ -53,22 +58,87 @@ public record LoggedException(
     }
   }
 
-  private static final Map<Class<?>, Source> SOURCES =
-      Map.of(
-          LogEntry.TimerFailed.class,
-          Source.TIMER,
-          LogEntry.CallbackFailed.class,
-          Source.CALLBACK,
-          LogEntry.ReplyUnreadable.class,
-          Source.RPC,
-          LogEntry.HandlerFailed.class,
-          Source.HANDLER);
+  /**
+   * A Java exception without its causes.
+   *
+   * @param type the name of its class; only the simple name is kept
+   * @param reason the first line of its message
+   * @param place the innermost line of the program's source in its stack trace
+   */
+  public record Thrown(String type, String reason, Optional<SourceLocation> place) {
+    public Thrown {
+      type = type.substring(Math.max(type.lastIndexOf('.'), type.lastIndexOf('$')) + 1);
+    }
+
+    static Thrown of(Throwable thrown) {
+      // The library's own subclass passes for its superclass, as it does in a log.
+      Class<?> type =
+          thrown instanceof CompletionException ? CompletionException.class : thrown.getClass();
+      return new Thrown(
+          type.getName(),
+          Objects.toString(thrown.getMessage(), "").lines().findFirst().orElse("").strip(),
+          ProgramFrames.innermostLine(thrown.getStackTrace()));
+    }
+  }
+
+  /** Returns the exception that the library of a simulated node reports. It has no time. */
+  public static LoggedException of(String node, LogEntry.Failure failure) {
+    Source source =
+        switch (failure) {
+          case LogEntry.HandlerFailed _ -> Source.HANDLER;
+          case LogEntry.TimerFailed _ -> Source.TIMER;
+          case LogEntry.CallbackFailed _ -> Source.CALLBACK;
+          case LogEntry.ReplyUnreadable _ -> Source.RPC;
+        };
+    Optional<Throwable> root =
+        Stream.iterate(failure.thrown(), Objects::nonNull, Throwable::getCause)
+            .takeWhile(new HashSet<>()::add) // causes may form a cycle
+            .skip(1)
+            .reduce((outer, inner) -> inner);
+    return caught(
+        node,
+        source,
+        failure instanceof LogEntry.HandlerFailed it ? MessageCodec.text(it.body()) : "",
+        failure instanceof LogEntry.TimerFailed timer && timer.wasLast(),
+        Thrown.of(failure.thrown()),
+        root.map(Thrown::of));
+  }
+
+  /** Returns an exception that our library caught, in a simulation or a process. It has no time. */
+  public static LoggedException caught(
+      String node,
+      Source source,
+      String message,
+      boolean ended,
+      Thrown thrown,
+      Optional<Thrown> cause) {
+    // If the library rejects a record, no line of the program shows why, so its own text must.
+    boolean needsReason =
+        thrown.type.equals(IllegalArgumentException.class.getSimpleName())
+            && thrown.place.isEmpty()
+            && !thrown.reason.isEmpty();
+    return new LoggedException(
+        node,
+        OptionalLong.empty(),
+        source,
+        message,
+        thrown.type + (needsReason ? " (" + thrown.reason + ")" : ""),
+        thrown.place,
+        // A failed RPC is what a callback is given, and not a mistake in the program.
+        cause.filter(it -> !it.type.equals(RpcException.class.getSimpleName())),
+        ended,
+        "");
+  }
+
+  /** The same exception, thrown at this time. */
+  LoggedException at(long nanos) {
+    return new LoggedException(
+        node, OptionalLong.of(nanos), source, message, exception, place, cause, ended, quote);
+  }
 
   /** The same exception on a clock that began later. */
   public LoggedException since(long began) {
-    OptionalLong since =
-        time.isPresent() ? OptionalLong.of(time.getAsLong() - began) : OptionalLong.empty();
-    return new LoggedException(node, since, source, message, exception, place, cause, ended, quote);
+    return time.isPresent() ? at(time.getAsLong() - began) : this;
   }
 
   /**
@@ -93,75 +163,46 @@ public record LoggedException(
   }
 
   /** What threw it, what it is, and where, as a part of a sentence. */
-  public String words() {
-    return "%s's %s threw %s%s%s%s"
-        .formatted(
-            node,
-            source.words,
-            exception,
-            place.map(line -> " at " + line).orElse(""),
-            cause.map(it -> ", caused by " + it).orElse(""),
-            ended ? ", and never ran again" : "");
+  public Located words() {
+    return words(exception);
   }
 
-  /** Returns a text about this exception, followed by the {@link #quote} if there is one. */
-  public String withQuote(String text) {
-    return quote.isEmpty() ? text : text.replaceFirst("\\.$", "") + ". From its STDERR:" + quote;
+  /** The same, with another name for the exception. */
+  public Located words(String name) {
+    return Located.of(
+        node + "'s " + source.words + " threw " + name,
+        where(place),
+        cause
+            .map(it -> Located.of(", caused by " + it.type, where(it.place)))
+            .orElse(Located.EMPTY),
+        ended ? ", and never ran again" : "");
+  }
+
+  private static Located where(Optional<SourceLocation> place) {
+    return place.map(line -> Located.of(" at ", line)).orElse(Located.EMPTY);
+  }
+
+  /**
+   * Returns a text about this exception, followed by the {@link #quote}, or else by {@code end}.
+   */
+  public Located withQuote(Located text, String end) {
+    return quote.isEmpty()
+        ? Located.of(text, end)
+        : Located.of(text, ". From its STDERR:", Located.quoting(quote));
   }
 
   /** The {@link #words}, and the message that a handler failed on. */
-  public String wordsWithInput() {
-    return words() + (message.isEmpty() ? "" : ", while handling " + message);
-  }
-
-  /** Returns the source locations that {@link #words} names. The other two texts are from a log. */
-  public List<SourceLocation> locations() {
-    List<SourceLocation> locations = new ArrayList<>(SourceLocation.findIn(exception));
-    place.ifPresent(locations::add);
-    cause.map(SourceLocation::findIn).ifPresent(locations::addAll);
-    return locations;
+  public Located wordsWithInput() {
+    return Located.of(words(), message.isEmpty() ? "" : ", while handling " + message);
   }
 
   /** What is equal if several nodes threw the same error at the same line. */
   public String likeness() {
-    return List.of(source, Phrases.wordsAndPlace(exception), place, cause, ended).toString();
+    return List.of(source, exception, place, cause.map(it -> it.type + it.place), ended).toString();
   }
 
   /** Whether a number stands in the message that a handler failed on. */
   public boolean isAbout(long value) {
     return Pattern.compile("(?<![\\w.])" + value + "(?![\\w.])").matcher(message).find();
-  }
-
-  /** Returns what follows the exception's class in the second line of its log entry. */
-  static String reasonIn(String entry) {
-    return entry.lines().toList().get(1).replaceFirst("^[^:]*:?\\s*", "");
-  }
-
-  /** The exceptions in the lines of a node's log. */
-  public static List<LoggedException> in(List<String> log, String node, OptionalLong time) {
-    List<LoggedException> exceptions = new ArrayList<>();
-    for (int i = 0; i + 1 < log.size(); i++) {
-      // All these entries begin like this, and parsing each line of a long log is slow.
-      LogEntry entry = log.get(i).startsWith("a ") ? LogEntry.parse(log.get(i)).orElse(null) : null;
-      Source source = entry == null ? null : SOURCES.get(entry.getClass());
-      if (source != null) {
-        String message = entry instanceof LogEntry.HandlerFailed failed ? failed.body() : "";
-        boolean ended = entry instanceof LogEntry.TimerFailed timer && timer.wasLast();
-        String[] thrown = log.get(i + 1).split(":", 2);
-        // No line of the program shows why a message is unreadable, so the library's text must.
-        boolean isUnreadable = thrown.length > 1 && thrown[1].contains("can't be read from JSON:");
-        String name =
-            thrown[0].replaceFirst(".*[.$]", "")
-                + (isUnreadable ? " (" + thrown[1].strip() + ")" : "");
-        JavaTrace trace = new JavaTrace(log.subList(i + 2, log.size()));
-        // A failed RPC is what a callback is given, and not a mistake in the program.
-        Optional<String> cause =
-            trace.cause().filter(it -> !it.equals(RpcException.class.getSimpleName()));
-        exceptions.add(
-            new LoggedException(
-                node, time, source, message, name, trace.place(), cause, ended, ""));
-      }
-    }
-    return exceptions;
   }
 }

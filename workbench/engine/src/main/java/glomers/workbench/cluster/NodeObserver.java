@@ -1,10 +1,10 @@
 package glomers.workbench.cluster;
 
 import glomers.common.node.Environment.Timer;
+import glomers.common.node.LogEntry;
 import glomers.common.protocol.Message;
 import glomers.workbench.message.Packet;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Follows what simulated nodes do. A method that names no node is about the one whose code is
@@ -45,11 +45,16 @@ public interface NodeObserver {
 
   default void syncs() {}
 
-  /** A node logs an entry of one or more lines that reports no exception. */
+  /** A program logs or prints one or more lines. */
   default void logs(String node, String text) {}
 
+  /** The library in a node logs an entry that reports no exception. */
+  default void reports(String node, LogEntry entry) {
+    logs(node, entry.text());
+  }
+
   /** The library in a node has an entry of level {@code debug}. */
-  default void debug(String node, Supplier<String> entry) {}
+  default void debug(String node, LogEntry entry) {}
 
   /**
    * The library has caught an exception that the program threw.

@@ -2,6 +2,7 @@ package glomers.workbench.cluster;
 
 import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.Located;
 import java.util.Optional;
 
 /**
@@ -21,13 +22,13 @@ import java.util.Optional;
  *     empty if the location is unknown
  */
 public record Silence(
-    String cause,
+    Located cause,
     Form form,
     String guess,
-    String lastWords,
+    Located lastWords,
     long delayNanos,
     Optional<Finding> heldBack,
-    Optional<String> where) {
+    Optional<Located> where) {
 
   /** What a cause mentions, which decides how a finding may use it. */
   public enum Form {
@@ -40,8 +41,15 @@ public record Silence(
   }
 
   /** Creates the diagnosis of a node that was not examined, so the cause is unknown. */
-  public Silence(String guess, String lastWords, long delayNanos) {
-    this("", Form.PLAIN, guess, lastWords, delayNanos, Optional.empty(), Optional.empty());
+  public Silence(String guess, Located lastWords, long delayNanos) {
+    this(
+        Located.EMPTY,
+        Form.PLAIN,
+        guess,
+        lastWords,
+        delayNanos,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Whether the node is certainly at fault, rather than just delayed by a busy machine. */

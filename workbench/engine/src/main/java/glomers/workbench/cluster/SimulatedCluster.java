@@ -66,7 +66,7 @@ public final class SimulatedCluster implements Cluster {
               log,
               observer,
               guard,
-              new RecentLog(id),
+              new RecentLog(),
               NodeOutputs.ofFirstLife());
       // Real nodes never tick in lockstep, and that changes the delays that targets judge.
       if (scenario.targets().isPresent()) {

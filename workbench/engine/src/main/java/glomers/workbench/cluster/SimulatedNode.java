@@ -1,10 +1,12 @@
 package glomers.workbench.cluster;
 
 import glomers.common.node.Environment;
+import glomers.common.node.LogEntry;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.NodeRuntime;
 import glomers.common.protocol.Message;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Located;
 import glomers.workbench.guard.GuardedEnvironment;
 import glomers.workbench.guard.GuardedNode;
 import glomers.workbench.guard.ProgramFrames;
@@ -65,7 +67,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
   private double timerPhase;
   private long largestOffset;
   private boolean paused;
-  private String printed = "";
+  private Located printed; // null until the program prints to STDOUT
   private final NodeOutputs outputs;
 
   SimulatedNode(
@@ -100,7 +102,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
   boolean start(Supplier<NodeProgram> program, List<String> args) {
     observer.starts(id);
     TrialStart.StartCall start = new TrialStart.StartCall(program, args);
-    Optional<String> problem =
+    Optional<Located> problem =
         guard
             .call(this, () -> "starting", () -> start.run(runtime.node()))
             .or(() -> start.thrown().map(this::failedToStart));
@@ -108,11 +110,11 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
     return problem.isEmpty();
   }
 
-  private String failedToStart(RuntimeException thrown) {
+  private Located failedToStart(RuntimeException thrown) {
     List<String> lines = new ArrayList<>(List.of("start threw " + thrown));
     ProgramFrames.lines(thrown.getStackTrace()).forEach(line -> lines.add(line.toString()));
     log(String.join("\n\tat ", lines));
-    return id + " can't be started: " + ProgramFrames.describe(thrown);
+    return Located.of(id + " can't be started: ", ProgramFrames.describe(thrown));
   }
 
   /**
@@ -182,13 +184,15 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
   public void printed(String line, boolean toStdout) {
     log(line);
     if (toStdout) {
-      if (printed.isEmpty()) {
+      if (printed == null) {
         printed =
-            id
-                + " printed "
-                + (line.isBlank() ? "an empty line" : "'" + RecentLog.quoted(line) + "'")
-                + " to System.out. A node's STDOUT is only for messages, so the line went to the"
-                + " node's log. Use node.log(text) instead";
+            Located.of(
+                id + " printed ",
+                line.isBlank()
+                    ? "an empty line"
+                    : Located.quoting("'" + RecentLog.quoted(line) + "'"),
+                " to System.out. A node's STDOUT is only for messages, so the line went to the"
+                    + " node's log. Use node.log(text) instead");
       }
       listener.add(id, FindingKind.PRINTS_TO_STDOUT, printed);
     }
@@ -259,26 +263,38 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
 
   @Override
   public void log(String text) {
+    if (!outputs.isOver()) {
+      write(text);
+      observer.logs(id, text);
+    }
+  }
+
+  @Override
+  public void report(LogEntry entry) {
     if (outputs.isOver()) {
       return; // its code failed because the node crashed
     }
-    logFile.add(id, loop.now(), text);
-    recentLog.add(text, loop.now());
-    if (observer != NodeObserver.NONE) { // looking for exceptions is slow
-      List<LoggedException> thrown = recentLog.exceptionsIn(text);
-      thrown.forEach(it -> observer.threw(it, LoggedException.reasonIn(text)));
-      if (thrown.isEmpty()) {
-        observer.logs(id, text);
-      }
+    write(entry.text());
+    if (entry instanceof LogEntry.Failure failure) {
+      LoggedException thrown = LoggedException.of(id, failure).at(loop.now());
+      recentLog.add(thrown);
+      observer.threw(thrown, LoggedException.Thrown.of(failure.thrown()).reason());
+    } else {
+      observer.reports(id, entry);
     }
+  }
+
+  private void write(String text) {
+    logFile.add(id, loop.now(), text);
+    recentLog.add(text);
   }
 
   /** Bypasses the recent log, so that findings quote the same entries at every log level. */
   @Override
-  public void debug(Supplier<String> text) {
-    observer.debug(id, text);
+  public void debug(LogEntry entry) {
+    observer.debug(id, entry);
     if (logFile.wantsDebug()) {
-      logFile.add(id, loop.now(), text.get());
+      logFile.add(id, loop.now(), entry.text());
     }
   }
 

@@ -1,6 +1,7 @@
 package glomers.workbench.cluster;
 
 import glomers.common.node.Environment;
+import glomers.common.node.LogEntry;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.NodeRuntime;
 import glomers.common.protocol.Body;
@@ -273,9 +274,13 @@ public final class SmallCluster {
     }
 
     @Override
-    public void log(String text) {
-      LoggedException.in(text.lines().toList(), id, OptionalLong.empty())
-          .forEach(surroundings::onException);
+    public void log(String text) {}
+
+    @Override
+    public void report(LogEntry entry) {
+      if (entry instanceof LogEntry.Failure failure) {
+        surroundings.onException(LoggedException.of(id, failure));
+      }
     }
   }
 }

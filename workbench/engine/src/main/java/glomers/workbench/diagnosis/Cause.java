@@ -9,6 +9,7 @@ import static glomers.workbench.diagnosis.Observation.Sign.STARTED;
 
 import glomers.workbench.cluster.Silence.Form;
 import glomers.workbench.finding.Excuse;
+import glomers.workbench.finding.Located;
 import glomers.workbench.finding.Phrases;
 
 /**
@@ -18,7 +19,11 @@ import glomers.workbench.finding.Phrases;
  * @param delayNanos the shortest delay on a busy machine that could explain the missing reply, or
  *     {@link Excuse#NEVER} if the cause is certain
  */
-record Cause(Kind kind, String sentence, Form form, long delayNanos) {
+record Cause(Kind kind, Located sentence, Form form, long delayNanos) {
+  private Cause(Kind kind, String sentence, Form form, long delayNanos) {
+    this(kind, Located.of(sentence), form, delayNanos);
+  }
+
   enum Kind {
     /** The process buffered or postponed its replies until its STDIN was closed. */
     HELD_BACK,
@@ -42,7 +47,7 @@ record Cause(Kind kind, String sentence, Form form, long delayNanos) {
     return wasRunning && observation.wasStarved()
         ? new Cause(
             cause.kind,
-            Phrases.sentences(busy, describeLocation(observation)),
+            Located.sentences(busy, describeLocation(observation)),
             cause.form,
             Excuse.STARVED)
         : cause;
@@ -60,8 +65,8 @@ record Cause(Kind kind, String sentence, Form form, long delayNanos) {
           : slow("It replied eventually, so it may just be slow.");
     }
     if (observation.wasBusy() && !observation.has(SPOKE)) {
-      String text =
-          Phrases.sentences(
+      Located text =
+          Located.sentences(
               "It kept computing, but sent nothing.",
               describeLocation(observation),
               "Look for a loop that never ends.");
@@ -128,7 +133,7 @@ record Cause(Kind kind, String sentence, Form form, long delayNanos) {
     return observation.wasIdle() ? Excuse.NEVER : Excuse.NOTICEABLE;
   }
 
-  private static String describeLocation(Observation observation) {
-    return observation.where().map(where -> "It " + where + ".").orElse("");
+  private static Located describeLocation(Observation observation) {
+    return observation.where().map(where -> Located.of("It ", where, ".")).orElse(Located.EMPTY);
   }
 }

@@ -1,6 +1,5 @@
 package glomers.workbench.diagnosis;
 
-import glomers.workbench.cluster.JavaTrace;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.LoggedException.Source;
 import glomers.workbench.finding.SourceLocation;
@@ -38,7 +37,7 @@ public final class DeadThreads {
         all.add(exception(node, heading, lines.subList(i, lines.size())));
       }
     }
-    all.addAll(LoggedException.in(lines, node, OptionalLong.empty()));
+    all.addAll(LibraryLog.exceptions(lines, node));
     return LoggedException.reconciled(all);
   }
 

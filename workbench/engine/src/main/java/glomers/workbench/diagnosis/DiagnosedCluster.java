@@ -6,6 +6,7 @@ import glomers.workbench.cluster.Silence;
 import glomers.workbench.cluster.process.ProcessCluster;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Located;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
@@ -42,10 +43,9 @@ public final class DiagnosedCluster implements Cluster {
           }
 
           @Override
-          public void add(String node, FindingKind kind, String message) {
+          public void add(Finding finding) {
             if (postMortem.isEmpty()) {
-              test.add(
-                  node, kind, kind == FindingKind.NODE_DIED ? withLog(node, message) : message);
+              test.add(finding.is(FindingKind.NODE_DIED) ? withLog(finding) : finding);
             }
           }
         });
@@ -64,21 +64,24 @@ public final class DiagnosedCluster implements Cluster {
 
   @Override
   public String lastWords(String node) {
-    return withLog(node, processes.lastWords(node));
+    return Phrases.sentences(processes.lastWords(node), endOfLog(node));
   }
 
   @Override
   public Optional<Finding> death() {
-    return processes
-        .death()
-        .map(it ->
-            new Finding(it.what(), it.node(), withLog(it.node().orElseThrow(), it.message())));
+    return processes.death().map(this::withLog);
   }
 
-  private String withLog(String node, String text) {
-    Optional<String> log =
-        processes.node(node).map(it -> LastWords.of(it.program(), Stderr.end(it.log())));
-    return Phrases.sentences(text, log.orElse(""));
+  private Finding withLog(Finding death) {
+    Located log = Located.quoting(endOfLog(death.node().orElseThrow()));
+    return new Finding(death.what(), death.node(), Located.sentences(death.located(), log));
+  }
+
+  private String endOfLog(String node) {
+    return processes
+        .node(node)
+        .map(it -> LastWords.of(it.program(), Stderr.end(it.log())))
+        .orElse("");
   }
 
   @Override

@@ -1,5 +1,6 @@
 package glomers.workbench.diagnosis;
 
+import glomers.workbench.finding.Located;
 import glomers.workbench.machine.ProcessTree.Activity;
 import glomers.workbench.message.Packet;
 import java.util.Collections;
@@ -26,7 +27,7 @@ record Observation(
     List<Activity> samples,
     Set<Sign> signs,
     List<Packet> replies,
-    Optional<String> where,
+    Optional<Located> where,
     String peer) {
 
   /** How long a process is sampled before its STDIN is closed. */

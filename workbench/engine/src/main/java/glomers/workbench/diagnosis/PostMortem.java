@@ -5,6 +5,7 @@ import glomers.workbench.cluster.process.NodeProcess;
 import glomers.workbench.diagnosis.Observation.Sign;
 import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.Located;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.machine.ProcessTree;
 import glomers.workbench.machine.ProcessTree.Activity;
@@ -39,10 +40,6 @@ public final class PostMortem {
   /** Each takes a JVM's start, and the nodes of one program tend to wait at the same line. */
   private static final int MAX_ASKED_BY_JCMD = 3;
 
-  /** What our library logs if a handler is still running after STDIN has ended. */
-  private static final String SLOW_HANDLER =
-      "STDIN ended while the node was still handling a message";
-
   private final EventLoop loop;
   private final Predicate<Packet> wasDue;
   private final UnaryOperator<String> lastWords;
@@ -73,7 +70,7 @@ public final class PostMortem {
    */
   public void add(String node, NodeProcess process, String peer) {
     if (process.hasUnfinishedLine()) { // which would look complete if the process ended now
-      found.put(node, new Silence(peer, lastWords.apply(node), Excuse.NEVER));
+      found.put(node, new Silence(peer, Located.quoting(lastWords.apply(node)), Excuse.NEVER));
     } else {
       cases.put(node, new Case(node, process, peer));
     }
@@ -169,7 +166,7 @@ public final class PostMortem {
               cause.sentence(),
               cause.form(),
               guess,
-              one.quote(),
+              Located.quoting(one.quote()),
               cause.delayNanos(),
               finding,
               seen.where()));
@@ -250,7 +247,7 @@ public final class PostMortem {
     }
 
     private Stderr fromSlowHandler() {
-      return Stderr.end(process.log()).from(line -> line.startsWith(SLOW_HANDLER));
+      return Stderr.end(process.log()).from(LibraryLog::reportsSlowHandler);
     }
 
     /** Quotes its log. If it has replied after all, only a slow handler is of interest. */

@@ -2,7 +2,7 @@ package glomers.workbench.diagnosis;
 
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import java.util.List;
+import glomers.workbench.finding.Located;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -26,18 +26,22 @@ public final class RaceReport {
       return Optional.empty();
     }
     boolean isGo = report.lines().get(0).equals(GO_HEADING);
-    List<String> accesses =
+    Located accesses =
         report.paragraphs().stream()
             .limit(2)
             .flatMap(stack -> describeAccess(stack, isGo ? StackFormat.GO : StackFormat.SANITIZER))
-            .toList();
-    String text =
-        "%s's own race detector reports a race%s. The two accesses are not synchronised"
-            .formatted(node, accesses.isEmpty() ? "" : ": " + String.join(", and ", accesses));
+            .reduce((first, second) -> Located.of(first, ", and ", second))
+            .map(both -> Located.of(": ", both))
+            .orElse(Located.EMPTY);
+    Located text =
+        Located.of(
+            node + "'s own race detector reports a race",
+            accesses,
+            ". The two accesses are not synchronised");
     return Optional.of(new Finding(FindingKind.DATA_RACE, Optional.of(node), text));
   }
 
-  private static Stream<String> describeAccess(String stack, StackFormat format) {
+  private static Stream<Located> describeAccess(String stack, StackFormat format) {
     Matcher access = ACCESS.matcher(stack);
     if (!access.find()) {
       return Stream.empty();
@@ -45,6 +49,6 @@ public final class RaceReport {
     String what = access.group(1).toLowerCase(Locale.ROOT);
     return StackFormat.ownLocations(format.frames(stack)).stream()
         .limit(1)
-        .map(location -> "a " + what + " at " + location);
+        .map(location -> Located.of("a " + what + " at ", location));
   }
 }

@@ -1,6 +1,8 @@
 package glomers.workbench.diagnosis;
 
 import glomers.workbench.diagnosis.StackFormat.Frame;
+import glomers.workbench.finding.Located;
+import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.program.executable.ProgramFile;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -64,7 +66,7 @@ final class ThreadDump {
    * main.go:41 for Node.SyncRPC}. Threads that are waiting for input are ignored. Returns empty if
    * the output shows no thread stuck in that code.
    */
-  static Optional<String> words(Stderr output) {
+  static Optional<Located> words(Stderr output) {
     List<String> stacks = output.from(HEADING.asMatchPredicate()).paragraphs();
     List<ThreadSummary> summaries =
         stacks.stream()
@@ -91,11 +93,12 @@ final class ThreadDump {
         .map(ThreadSummary::text)
         .distinct()
         .limit(MAX_THREADS)
-        .reduce((first, next) -> first + ". Another thread " + next)
-        .map(text -> mayBeIdle ? "is still reading its STDIN. Another thread " + text : text);
+        .reduce((first, next) -> Located.of(first, ". Another thread ", next))
+        .map(text ->
+            mayBeIdle ? Located.of("is still reading its STDIN. Another thread ", text) : text);
   }
 
-  private record ThreadSummary(boolean isMain, boolean isBusy, boolean awaitsLock, String text) {}
+  private record ThreadSummary(boolean isMain, boolean isBusy, boolean awaitsLock, Located text) {}
 
   /** Describes one thread; empty unless its stack has the program's own code. */
   private static Optional<ThreadSummary> summarize(String stack) {
@@ -118,8 +121,7 @@ final class ThreadDump {
 
   private static ThreadSummary summarize(
       boolean isMain, String state, boolean isNative, List<Frame> frames) {
-    List<String> locations =
-        StackFormat.ownLocations(frames).stream().map(Object::toString).toList();
+    List<SourceLocation> locations = StackFormat.ownLocations(frames);
     String call =
         frames.stream()
             .takeWhile(frame -> !frame.isOwn())
@@ -130,16 +132,14 @@ final class ThreadDump {
       String what = call.isEmpty() ? " (" + state + ")" : ", in " + call;
       boolean awaitsLock = state.equals("BLOCKED") || LOCK.matcher(call).matches();
       return new ThreadSummary(
-          isMain, false, awaitsLock, "is waiting at " + locations.get(0) + what);
+          isMain, false, awaitsLock, Located.of("is waiting at ", locations.get(0), what));
     }
     // An endless loop may be in a caller of the current function, so list the callers too.
-    List<String> outer = locations.subList(1, Math.min(locations.size(), 1 + MAX_CALLERS));
-    String callers = outer.isEmpty() ? "" : ", called from " + String.join(", called from ", outer);
     String inside = call.isEmpty() ? "" : ", in " + call;
-    return new ThreadSummary(
-        isMain,
-        !isNative,
-        false,
-        (isNative ? "is at " : "is running at ") + locations.get(0) + inside + callers);
+    Located text = Located.of(isNative ? "is at " : "is running at ", locations.get(0), inside);
+    for (SourceLocation caller : locations.stream().skip(1).limit(MAX_CALLERS).toList()) {
+      text = Located.of(text, ", called from ", caller);
+    }
+    return new ThreadSummary(isMain, !isNative, false, text);
   }
 }

@@ -7,6 +7,6 @@
  * words.
  *
  * <p>{@code Stderr} quotes a log, and {@code LastWords} introduces the quotation. Only {@code
- * ThreadDump}, {@code RaceReport} and {@code DeadThreads} look inside a log.
+ * ThreadDump}, {@code RaceReport}, {@code DeadThreads} and {@code LibraryLog} look inside a log.
  */
 package glomers.workbench.diagnosis;

@@ -11,6 +11,8 @@ import java.util.OptionalLong;
  * @param what its kind, with all that follows from it
  * @param node the node that it is about, if there is a single one
  * @param message a description for people
+ * @param locations the lines of the program's source that the message names
+ * @param value the broadcast value that it is about, if there is one
  * @param excuse the delay that would explain it
  * @param error what tells the program's error from other errors; empty if it names none
  * @param subject identifies the messages that it is about, so that they can be shown
@@ -19,6 +21,8 @@ public record Finding(
     FindingKind what,
     Optional<String> node,
     String message,
+    List<SourceLocation> locations,
+    OptionalLong value,
     Excuse excuse,
     String error,
     Subject subject) {
@@ -44,11 +48,20 @@ public record Finding(
   }
 
   /** A finding that names no error of the program. */
-  public Finding(FindingKind what, Optional<String> node, String message, Excuse excuse) {
-    this(what, node, message, excuse, "", new Reads(List.of(), OptionalLong.empty()));
+  public Finding(FindingKind what, Optional<String> node, Located message, Excuse excuse) {
+    Reads none = new Reads(List.of(), OptionalLong.empty());
+    this(what, node, message.text(), message.locations(), OptionalLong.empty(), excuse, "", none);
   }
 
   /** A finding with the excuse that its kind has. */
+  public Finding(FindingKind what, Optional<String> node, Located message) {
+    this(what, node, message, what.excuse());
+  }
+
+  public Finding(FindingKind what, Optional<String> node, String message, Excuse excuse) {
+    this(what, node, Located.of(message), excuse);
+  }
+
   public Finding(FindingKind what, Optional<String> node, String message) {
     this(what, node, message, what.excuse());
   }
@@ -60,15 +73,20 @@ public record Finding(
 
   /** The same finding about an error of the program: it is alike only if the error is. */
   public Finding withError(String error) {
-    return new Finding(what, node, message, excuse, error, subject);
+    return new Finding(what, node, message, locations, value, excuse, error, subject);
   }
 
   public Finding withMessage(String message) {
-    return new Finding(what, node, message, excuse, error, subject);
+    return new Finding(what, node, message, locations, value, excuse, error, subject);
+  }
+
+  public Finding withValue(long value) {
+    return new Finding(
+        what, node, message, locations, OptionalLong.of(value), excuse, error, subject);
   }
 
   public Finding about(Subject subject) {
-    return new Finding(what, node, message, excuse, error, subject);
+    return new Finding(what, node, message, locations, value, excuse, error, subject);
   }
 
   /** Returns the same finding without the advice on a storm. */
@@ -90,9 +108,9 @@ public record Finding(
     return what.has(trait);
   }
 
-  /** Returns the source locations in the log lines or stack frames that the message quotes. */
-  public List<SourceLocation> locations() {
-    return SourceLocation.findIn(message);
+  /** Returns its message with its locations. */
+  public Located located() {
+    return new Located(message, locations);
   }
 
   /** Whether it makes a strict test invalid. */

@@ -1,13 +1,17 @@
 package glomers.workbench.finding;
 
+import java.util.Optional;
+
 /** Receives findings about nodes, as they are made. */
 @FunctionalInterface
 public interface FindingListener {
-  /**
-   * Called for one finding.
-   *
-   * @param node the node that it is about
-   * @param message a description for people
-   */
-  void add(String node, FindingKind kind, String message);
+  void add(Finding finding);
+
+  default void add(String node, FindingKind kind, Located message) {
+    add(new Finding(kind, Optional.of(node), message));
+  }
+
+  default void add(String node, FindingKind kind, String message) {
+    add(node, kind, Located.of(message));
+  }
 }

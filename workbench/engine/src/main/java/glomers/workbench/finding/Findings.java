@@ -4,24 +4,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Collects the findings of a test. For each kind and node, the first finding is kept and the others
  * are counted. The number of kept findings is bounded, since a program can invent any number of
  * node names; beyond the bound, findings are only counted. Not thread-safe.
  */
-public final class Findings {
+public final class Findings implements FindingListener {
   /** The maximum number of findings that are kept. */
   static final int MOST_KEPT = 5_000;
 
   private final Map<List<Object>, Finding> first = new LinkedHashMap<>();
   private final Map<List<Object>, Integer> counts = new LinkedHashMap<>();
   private long left;
-
-  public void add(String node, FindingKind kind, String message) {
-    add(new Finding(kind, Optional.of(node), message));
-  }
 
   public void add(FindingKind kind, String message) {
     add(new Finding(kind, message));
@@ -41,6 +36,7 @@ public final class Findings {
     return list;
   }
 
+  @Override
   public void add(Finding finding) {
     List<Object> key = List.of(finding.what(), finding.node());
     if (!first.containsKey(key)) {

@@ -3,23 +3,12 @@ package glomers.workbench.finding;
 import static java.util.stream.Collectors.joining;
 
 import java.util.Collection;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Phrases that many messages have in common. */
 public final class Phrases {
-  /** The place of a line, which is kept; or an address, a UUID, a name like n1, or a non-letter. */
-  private static final Pattern VARYING =
-      Pattern.compile(
-          "((?:\\.[a-z]+| at \\p{L}[^\\s:]*|/[\\w-]+(?=:\\d+:\\d)):\\d+|\", line \\d+)|(?:0x|@)\\p{XDigit}+"
-              + "|\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\b[nc]\\d+|\\P{L}");
 
   private Phrases() {}
-
-  /** What is the same if several nodes have one error at one line: its words and its place. */
-  public static String wordsAndPlace(String error) {
-    return VARYING.matcher(error).replaceAll("$1");
-  }
 
   /** Sentences, with a blank between two of them; empty ones are left out. */
   public static String sentences(String... sentences) {

@@ -16,7 +16,7 @@ public record SourceLocation(String file, int line) {
   private static final Pattern IN_LOG =
       Pattern.compile("(?U)([\\w$-]+\\.[a-z]+):([1-9]\\d{0,8})\\b");
 
-  /** Finds locations such as {@code Node.java:12} in text from a log or a compiler. */
+  /** Finds locations such as {@code Node.java:12} in the output of a program or a compiler. */
   public static List<SourceLocation> findIn(String log) {
     return IN_LOG.matcher(log).results().map(found -> of(found.group(1), found.group(2))).toList();
   }

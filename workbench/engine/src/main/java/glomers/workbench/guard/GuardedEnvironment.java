@@ -1,10 +1,10 @@
 package glomers.workbench.guard;
 
 import glomers.common.node.Environment;
+import glomers.common.node.LogEntry;
 import glomers.common.protocol.Message;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** An environment whose {@linkplain ProgramGuard guard} checks each use by the program. */
@@ -73,8 +73,18 @@ public record GuardedEnvironment(Environment environment, ProgramGuard guard)
   }
 
   @Override
-  public void debug(Supplier<String> text) {
+  public void report(LogEntry entry) {
     guard.checkUse();
-    environment.debug(text);
+    try {
+      environment.report(entry);
+    } catch (UncheckedIOException e) {
+      throw guard.unwritable(e);
+    }
+  }
+
+  @Override
+  public void debug(LogEntry entry) {
+    guard.checkUse();
+    environment.debug(entry);
   }
 }

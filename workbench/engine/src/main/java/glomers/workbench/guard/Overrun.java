@@ -1,12 +1,14 @@
 package glomers.workbench.guard;
 
+import glomers.workbench.finding.Located;
+
 /**
  * Code of a simulated program that did not end in time. Immutable.
  *
  * @param node the name of the node
- * @param text what it did, and where it was found
+ * @param message what it did, and where it was found
  */
-public record Overrun(String node, String text) {
+public record Overrun(String node, Located message) {
 
   /**
    * Code that a thread still runs.
@@ -19,15 +21,11 @@ public record Overrun(String node, String text) {
     boolean running = thread.getState() == Thread.State.RUNNABLE;
     return new Overrun(
         node,
-        node
-            + " did not finish "
-            + does
-            + " "
-            + limit
-            + ". Its thread was "
-            + (running ? "running" : "waiting")
-            + ProgramFrames.place(stack).map(place -> " at " + place).orElse("")
-            + ". All nodes of a simulation share one thread, so the test can't continue. Look for"
-            + " an infinite loop or a blocking call");
+        Located.of(
+            node + " did not finish " + does + " " + limit,
+            ". Its thread was " + (running ? "running" : "waiting"),
+            ProgramFrames.place(" at ", stack),
+            ". All nodes of a simulation share one thread, so the test can't continue. Look for"
+                + " an infinite loop or a blocking call"));
   }
 }

@@ -1,5 +1,6 @@
 package glomers.workbench.guard;
 
+import glomers.workbench.finding.Located;
 import glomers.workbench.finding.SourceLocation;
 import java.net.URL;
 import java.util.Arrays;
@@ -21,14 +22,23 @@ public final class ProgramFrames {
 
   private ProgramFrames() {}
 
-  /** The innermost line of the program's source, such as {@code Node.java:12, in broadcast}. */
-  public static Optional<String> place(StackTraceElement[] stack) {
-    return innermost(stack).map(frame -> line(frame) + method(frame));
+  /**
+   * Returns a preposition and the innermost line of the program's source, such as {@code " at
+   * Node.java:12, in broadcast"}; empty if the stack has no such line.
+   */
+  static Located place(String preposition, StackTraceElement[] stack) {
+    return innermost(stack)
+        .map(frame -> Located.of(preposition, line(frame), method(frame)))
+        .orElse(Located.EMPTY);
   }
 
   /** Returns " at " and the program's innermost line on this thread's stack; empty without one. */
-  static String atCaller() {
-    return place(new Throwable().getStackTrace()).map(" at "::concat).orElse("");
+  static Located atCaller() {
+    return place(" at ", new Throwable().getStackTrace());
+  }
+
+  public static Optional<SourceLocation> innermostLine(StackTraceElement[] stack) {
+    return innermost(stack).map(ProgramFrames::line);
   }
 
   /** The lines of the program's source, from the innermost. */
@@ -40,8 +50,9 @@ public final class ProgramFrames {
    * Returns the program's innermost line in an exception's stack, or {@link SourceLocation#NONE}.
    */
   public static SourceLocation locationOf(Throwable thrown) {
-    Optional<SourceLocation> line = innermost(thrown.getStackTrace()).map(ProgramFrames::line);
-    return line.filter(SourceLocation::isKnown).orElse(SourceLocation.NONE);
+    return innermostLine(thrown.getStackTrace())
+        .filter(SourceLocation::isKnown)
+        .orElse(SourceLocation.NONE);
   }
 
   private static SourceLocation line(StackTraceElement frame) {
@@ -61,11 +72,11 @@ public final class ProgramFrames {
   }
 
   /** An exception of the program, and where the program's code threw it. */
-  public static String describe(Throwable thrown) {
+  public static Located describe(Throwable thrown) {
     Throwable cause = thrown.getCause() == null ? thrown : thrown.getCause();
     String what =
         thrown.getMessage() == null || cause == thrown ? thrown.toString() : thrown.getMessage();
-    return what + place(cause.getStackTrace()).map(place -> ", at " + place).orElse("");
+    return Located.of(what, place(", at ", cause.getStackTrace()));
   }
 
   /** Whether the program's code was the innermost, libraries aside. */

@@ -1,5 +1,6 @@
 package glomers.workbench.guard;
 
+import glomers.workbench.finding.Located;
 import glomers.workbench.loop.HeapWatch;
 import glomers.workbench.text.Printable;
 import java.io.UncheckedIOException;
@@ -44,7 +45,7 @@ public final class ProgramGuard {
   private long sendAllowance = MAX_SENDS;
   private long sends; // in the running call
   private boolean isHalted; // whether the running call must have no further effect
-  private volatile String refused = ""; // what no simulation offers
+  private volatile Located refused; // null unless the program used what no simulation offers
   private final PrintedLines stdout = new PrintedLines(line -> node.printed(line, true));
   private final PrintedLines stderr = new PrintedLines(line -> node.printed(line, false));
   private boolean hasPrinted;
@@ -122,13 +123,13 @@ public final class ProgramGuard {
    * @return the problem, if the program can't continue; a program logs an exception that it throws,
    *     and continues
    */
-  public Optional<String> call(GuardedNode of, Supplier<String> does, Runnable code) {
+  public Optional<Located> call(GuardedNode of, Supplier<String> does, Runnable code) {
     boolean isNested = watchdog.isInCall(); // a node that starts lazily does so in another call
     node = of;
     doing = does;
     sends = 0;
     advance(true);
-    Optional<String> problem = Optional.empty();
+    Optional<Located> problem = Optional.empty();
     try {
       code.run();
     } catch (AbandonedError e) {
@@ -158,7 +159,7 @@ public final class ProgramGuard {
     if (watchdog.isAbandoned()) {
       throw new AbandonedError();
     }
-    return refused.isEmpty() ? problem : Optional.of(refused);
+    return refused == null ? problem : Optional.of(refused);
   }
 
   /**
@@ -172,11 +173,12 @@ public final class ProgramGuard {
     Thread thread = watchdog.thread();
     if (thread != null && current != null && current != this && !current.isTrial()) {
       throw current.halt(
-          "the program used a Node object from another run"
-              + ProgramFrames.atCaller()
-              + ". Simulated runs share one JVM, so"
-              + " anything registered with the JDK, such as a logger's handler, outlives its run."
-              + " Remove that registration, or run real processes with test or learn --real");
+          Located.of(
+              "the program used a Node object from another run",
+              ProgramFrames.atCaller(),
+              ". Simulated runs share one JVM, so"
+                  + " anything registered with the JDK, such as a logger's handler, outlives its run."
+                  + " Remove that registration, or run real processes with test or learn --real"));
     }
     endIfStopped();
     Thread user = Thread.currentThread();
@@ -185,7 +187,7 @@ public final class ProgramGuard {
           "the program used its Node object from another thread, '"
               + user.getName()
               + "'. In a simulation, code may run only in handlers, timers and callbacks";
-      refused = text;
+      refused = Located.of(text);
       throw new IllegalStateException(text);
     }
   }
@@ -203,7 +205,7 @@ public final class ProgramGuard {
    * Makes the running call fail, and returns the error that ends it. The call can't send, print or
    * log any more, so the error stays out of the node's log even if a future captures it.
    */
-  Error halt(String problem) {
+  Error halt(Located problem) {
     refused = isHalted ? refused : problem;
     isHalted = true;
     anyStopped = true;
@@ -231,7 +233,7 @@ public final class ProgramGuard {
     CURRENT.set(trial);
     try {
       boolean[] result = {false};
-      Optional<String> problem =
+      Optional<Located> problem =
           trial.call(TRIAL, () -> "", () -> result[0] = code.test(trial.orders.constants));
       trial.endIfStopped(); // the initializer's class has wrapped the error that ended it
       return result[0] && problem.isEmpty() && !trial.hasPrinted;
@@ -317,13 +319,10 @@ public final class ProgramGuard {
     return Overrun.of(node.id(), words(), limit, watchdog.thread());
   }
 
-  private String threw(String what, Error e) {
-    return node.id()
-        + " "
-        + what
-        + " while "
-        + words()
-        + ProgramFrames.place(e.getStackTrace()).map(place -> ", at " + place).orElse("");
+  private Located threw(String what, Error e) {
+    return Located.of(
+        node.id() + " " + what + " while " + words(),
+        ProgramFrames.place(", at ", e.getStackTrace()));
   }
 
   private String words() {

@@ -1,5 +1,6 @@
 package glomers.workbench.guard;
 
+import glomers.workbench.finding.Located;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -41,12 +42,12 @@ public final class ProgramHooks {
     if (guard != null) {
       guard.node().blocked();
       throw guard.halt(
-          guard.node().id()
-              + " made a blocking call"
-              + ProgramFrames.atCaller()
-              + ". In a simulation, blocking stops all nodes and the clock. To handle a reply when"
-              + " it arrives, use node.rpc(…).thenAccept(reply -> …) or whenComplete((reply,"
-              + " failure) -> …)");
+          Located.of(
+              guard.node().id() + " made a blocking call",
+              ProgramFrames.atCaller(),
+              ". In a simulation, blocking stops all nodes and the clock. To handle a reply when"
+                  + " it arrives, use node.rpc(…).thenAccept(reply -> …) or whenComplete((reply,"
+                  + " failure) -> …)"));
     }
   }
 }

@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 
 /** Starts a program on trial, outside of a test, to find out whether it starts at all. */
 public final class TrialStart {
-  private static final GuardedNode TRIAL = () -> "the program";
 
   private TrialStart() {}
 
@@ -25,28 +24,30 @@ public final class TrialStart {
   /**
    * Makes and starts a program.
    *
+   * @param name what the problem calls the program
    * @return the problem, if it does not start
    */
-  public static Optional<Problem> of(Supplier<NodeProgram> program, List<String> args) {
+  public static Optional<Problem> of(
+      String name, Supplier<NodeProgram> program, List<String> args) {
     ProgramGuard guard = new ProgramGuard();
     StartCall call = new StartCall(program, args);
     return guard.run(
         () ->
             guard
                 .call(
-                    TRIAL,
+                    () -> name,
                     () -> "starting",
                     () -> call.run(new NodeRuntime(new FakeEnvironment()).node()))
-                .map(text -> new Problem(false, text))
-                .or(() -> call.thrown().map(thrown -> problem(thrown, args))),
-        overrun -> Optional.of(new Problem(false, overrun.text())));
+                .map(it -> new Problem(false, it.text()))
+                .or(() -> call.thrown().map(thrown -> problem(name, thrown, args))),
+        overrun -> Optional.of(new Problem(false, overrun.message().text())));
   }
 
   /** A program refuses arguments with exactly this class; parsing a number throws a subclass. */
-  private static Problem problem(RuntimeException thrown, List<String> args) {
+  private static Problem problem(String name, RuntimeException thrown, List<String> args) {
     return !args.isEmpty() && thrown.getClass() == IllegalArgumentException.class
         ? new Problem(true, String.valueOf(thrown.getMessage()))
-        : new Problem(false, "the program can't be started: " + ProgramFrames.describe(thrown));
+        : new Problem(false, name + " can't be started: " + ProgramFrames.describe(thrown));
   }
 
   /** Makes and starts a program, and keeps the exception that this throws. Not thread-safe. */

@@ -9,6 +9,7 @@ import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
+import glomers.workbench.finding.Located;
 import glomers.workbench.history.Failures;
 import glomers.workbench.history.Operation;
 import glomers.workbench.message.Packet;
@@ -68,9 +69,8 @@ public record Analysis(Scenario scenario, Findings findings) {
       LoggedException first = thrown.get(0);
       int more = thrown.size() - 1; // perhaps of other code
       String others = more == 0 ? "" : ". The node threw at least " + more + " more";
-      Finding finding =
-          new Finding(
-              first.kind(), Optional.of(first.node()), first.withQuote(first.words() + others));
+      Located text = first.withQuote(Located.of(first.words(), others), "");
+      Finding finding = new Finding(first.kind(), Optional.of(first.node()), text);
       findings.add(finding.withError(first.likeness()));
     }
   }
@@ -93,8 +93,7 @@ public record Analysis(Scenario scenario, Findings findings) {
     Failures failures = new Failures(scenario::nodeOf, crashes);
     Reasons.of(operations, checkResult, failures).forEach(findings::add);
     if (checkResult.workload().verdict() != Verdict.UNKNOWN) { // else nothing-stable was reported
-      NeverRead.text(operations, checkResult.workload())
-          .ifPresent(text -> findings.add(FindingKind.NEVER_READ, text));
+      NeverRead.in(operations, checkResult.workload()).ifPresent(findings::add);
     }
     if (availability(checkResult.stats()) == Verdict.INVALID) {
       findings.add(

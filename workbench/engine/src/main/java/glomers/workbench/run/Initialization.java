@@ -5,6 +5,7 @@ import glomers.workbench.cluster.Silence;
 import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Located;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.message.Packet;
 import glomers.workbench.run.watch.NodeAnswers;
@@ -101,7 +102,7 @@ final class Initialization implements Watcher {
   private void fail(String node, String text) {
     if (!over) {
       over = true;
-      watchers.abort(node, kind(), Phrases.sentences(node + " " + text, watchers.lastWords(node)));
+      watchers.abort(node, kind(), Located.sentences(node + " " + text, watchers.lastWords(node)));
     }
   }
 
@@ -123,10 +124,10 @@ final class Initialization implements Watcher {
     // The cause is about one node, which it may just call "it".
     boolean needsSubject =
         silent.size() > 1
-            && !silence.cause().isEmpty()
+            && !silence.cause().text().isEmpty()
             && silence.form() != Silence.Form.NAMES_NODE;
-    String text =
-        Phrases.sentences(
+    Located text =
+        Located.sentences(
             "%s%s did not answer %s within %s s."
                 .formatted(Phrases.some(silent, NAMED), which, type, seconds),
             needsSubject ? "The workbench examined " + silent.get(0) + "." : "",

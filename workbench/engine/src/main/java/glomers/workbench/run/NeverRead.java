@@ -1,6 +1,8 @@
 package glomers.workbench.run;
 
 import glomers.workbench.checker.SetFull;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.history.Operation;
 import glomers.workbench.history.Operation.Type;
@@ -19,8 +21,8 @@ final class NeverRead {
 
   private NeverRead() {}
 
-  /** A finding's text about these values; empty if there are none. */
-  static Optional<String> text(Collection<Operation> history, SetFull.Result workload) {
+  /** Returns a finding about these values; empty if there are none. */
+  static Optional<Finding> in(Collection<Operation> history, SetFull.Result workload) {
     Set<Long> acknowledged = new LinkedHashSet<>();
     history.stream()
         .filter(operation -> operation.isBroadcast() && operation.type() == Type.OK)
@@ -29,11 +31,12 @@ final class NeverRead {
     if (unread.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(
+    String text =
         Phrases.values(unread, VALUES_SHOWN)
             + (unread.size() == 1 ? " was" : " were")
             + " acknowledged, but no later read succeeded, so the test can't tell whether any node"
             + " kept "
-            + (unread.size() == 1 ? "it" : "them"));
+            + (unread.size() == 1 ? "it" : "them");
+    return Optional.of(new Finding(FindingKind.NEVER_READ, text).withValue(unread.getFirst()));
   }
 }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -241,13 +242,23 @@ public record Outcome(
     } else if (!completed) {
       return reason().filter(this::isExcused).isPresent() ? Verdict.UNKNOWN : Verdict.INVALID;
     }
-    // One fault may hide another: a node that is paused sends no messages that a cut could stop.
-    boolean vacuous =
-        has(FindingKind.VACUOUS)
-            && injectedFaults.stream().allMatch(injected -> injected.affected() == 0);
     boolean isUnknown =
-        vacuous || has(FindingKind.SLOW_FINAL_READ) || findings.stream().anyMatch(this::isExcused);
+        isVacuous()
+            || has(FindingKind.SLOW_FINAL_READ)
+            || findings.stream().anyMatch(this::isExcused);
     return checkersVerdict().and(isUnknown ? Verdict.UNKNOWN : Verdict.VALID);
+  }
+
+  /** One fault may hide another: a node that is paused sends no messages that a cut could stop. */
+  private boolean isVacuous() {
+    return has(FindingKind.VACUOUS)
+        && injectedFaults.stream().allMatch(injected -> injected.affected() == 0);
+  }
+
+  private boolean makesUnknown(Finding finding) {
+    return finding.is(FindingKind.VACUOUS)
+        ? isVacuous()
+        : finding.has(Trait.UNKNOWN) || isExcused(finding);
   }
 
   /** The verdict of Maelstrom's checkers, which see only the history. */
@@ -286,8 +297,8 @@ public record Outcome(
   }
 
   /**
-   * The finding that decides the verdict. Empty if the verdict is valid, or invalid only because of
-   * lost values, which have explanations of their own.
+   * The finding that aborted the run, or that {@linkplain Ranking ranks} first among those that
+   * make its verdict. Empty if the verdict is valid, or invalid only because of lost values.
    */
   public Optional<Finding> reason() {
     if (!completed) {
@@ -295,12 +306,10 @@ public record Outcome(
       return abortedBy.or(
           () -> findings.stream().filter(Finding::isAgainstProgram).reduce((one, later) -> later));
     }
-    return switch (verdict()) {
-      case VALID -> Optional.empty();
-      case INVALID -> findings.stream().filter(this::makesInvalid).findFirst();
-      case UNKNOWN ->
-          findings.stream().filter(f -> f.has(Trait.UNKNOWN) || isExcused(f)).findFirst();
-    };
+    Verdict verdict = verdict();
+    Predicate<Finding> counts =
+        verdict == Verdict.INVALID ? this::makesInvalid : this::makesUnknown;
+    return Ranking.first(verdict, findings.stream().filter(counts).toList());
   }
 
   /**

@@ -34,12 +34,16 @@ final class TargetsCheck {
       boolean inDoubt) {
     List<String> otherSettings = otherSettings(targets, scenario);
     if (!otherSettings.isEmpty()) {
-      return new TargetsResult(Status.NOT_JUDGED, otherSettings, List.of());
+      return new TargetsResult(Status.NOT_JUDGED, otherSettings, List.of(), false);
     }
     Map<String, String> misses = misses(targets, messages, replies, workload.stableLatencies());
     boolean isCertain = !inDoubt || targets.areFarExceededBy(messages);
     Status status = misses.isEmpty() ? Status.MET : isCertain ? Status.MISSED : Status.IN_DOUBT;
-    return new TargetsResult(status, List.copyOf(misses.values()), List.copyOf(misses.keySet()));
+    return new TargetsResult(
+        status,
+        List.copyOf(misses.values()),
+        List.copyOf(misses.keySet()),
+        targets.areMissedBy(workload.stableLatencies()));
   }
 
   /** Maps each missed target to a description of the miss. */

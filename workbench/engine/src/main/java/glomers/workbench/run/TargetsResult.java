@@ -10,8 +10,10 @@ import java.util.Locale;
  * @param reasons descriptions of the targets that were missed and by how much, or of why they were
  *     not checked
  * @param missed the targets that were missed, without this test's figures
+ * @param isSlow whether a target for the delays was missed
  */
-public record TargetsResult(Status status, List<String> reasons, List<String> missed) {
+public record TargetsResult(
+    Status status, List<String> reasons, List<String> missed, boolean isSlow) {
   public TargetsResult {
     reasons = List.copyOf(reasons);
     missed = List.copyOf(missed);

@@ -6,6 +6,7 @@ import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
+import glomers.workbench.finding.Located;
 import glomers.workbench.finding.Storm;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Journal;
@@ -142,12 +143,12 @@ final class Watchers implements Cluster.Listener {
    * Reports a reply that Maelstrom would reject. If {@link #endWhenFailed} was called, this also
    * aborts the run, unless the finding is {@linkplain FindingKind.Trait#HABIT minor}.
    */
-  void wrongAnswer(String node, FindingKind kind, String message) {
-    if (endsWhenFailed && !kind.has(FindingKind.Trait.HABIT)) {
+  void wrongAnswer(Finding finding) {
+    if (endsWhenFailed && !finding.has(FindingKind.Trait.HABIT)) {
       // The history must record the client's operation first, so the abort is deferred.
-      loop.after(0, () -> abort(node, kind, message));
+      loop.after(0, () -> abort(finding));
     } else {
-      findings.add(node, kind, message);
+      findings.add(finding);
     }
   }
 
@@ -206,8 +207,8 @@ final class Watchers implements Cluster.Listener {
   }
 
   /** Describes the last output of a node. */
-  String lastWords(String node) {
-    return cluster.lastWords(node);
+  Located lastWords(String node) {
+    return Located.quoting(cluster.lastWords(node));
   }
 
   private Silence unexamined(String node) {
@@ -251,10 +252,10 @@ final class Watchers implements Cluster.Listener {
    * missing reply is not a failure, but the stuck code may explain other findings.
    */
   private void reportWaiting(String node, Packet request, Silence silence) {
-    String text = "%s never answered a request: %s. The node %s";
+    String text = node + " never answered a request: " + request.bodyText() + ". The node ";
     silence
         .where()
-        .map(where -> text.formatted(node, request.bodyText(), where))
+        .map(where -> Located.of(text, where))
         .ifPresent(message -> findings.add(node, FindingKind.STILL_WAITS, message));
   }
 
@@ -319,14 +320,15 @@ final class Watchers implements Cluster.Listener {
 
   /** Records a finding about a node or one of its messages, and aborts the run if it is fatal. */
   @Override
-  public void add(String node, FindingKind kind, String message) {
+  public void add(Finding finding) {
+    FindingKind kind = finding.what();
     boolean isOutput = kind == FindingKind.MALFORMED_LINE || kind == FindingKind.LINE_TOO_LONG;
     if (!kind.has(FindingKind.Trait.ENDS)) {
-      findings.add(node, kind, message);
+      findings.add(finding);
     } else if (kind == FindingKind.STDIN_NOT_READ || kind == FindingKind.TOO_MUCH_UNDER_WAY) {
-      abortForOverload(new Finding(kind, Optional.of(node), message));
-    } else if (!(isOutput && silenced.contains(node))) {
-      abort(node, kind, message);
+      abortForOverload(finding);
+    } else if (!(isOutput && silenced.contains(finding.node().orElseThrow()))) {
+      abort(finding);
     }
   }
 
@@ -354,12 +356,12 @@ final class Watchers implements Cluster.Listener {
     phase.unmatched(answer);
   }
 
-  private void silenced(String node, FindingKind kind, String text) {
+  private void silenced(Finding finding) {
     // Initialisation cannot finish once a node's output is ignored, so abort the run.
     if (phase instanceof Initialization) {
-      abort(node, kind, text);
+      abort(finding);
     } else {
-      findings.add(node, kind, text);
+      findings.add(finding);
     }
   }
 
@@ -377,10 +379,10 @@ final class Watchers implements Cluster.Listener {
 
   private void misdirected(Packet packet) {
     String text = ProtocolMonitor.ofUnknown(packet.src(), packet.dest(), packet.text());
-    abort(packet.src(), FindingKind.INVALID_DEST, text);
+    abort(packet.src(), FindingKind.INVALID_DEST, Located.of(text));
   }
 
-  void abort(String node, FindingKind kind, String message) {
+  void abort(String node, FindingKind kind, Located message) {
     abort(new Finding(kind, Optional.of(node), message));
   }
 

@@ -1,5 +1,7 @@
 package glomers.workbench.scenario;
 
+import java.util.Map;
+
 /**
  * The performance targets of a challenge. A solution must stay below all three. Immutable. Source:
  * the pages of Gossip Glomers challenges 3d and 3e.
@@ -21,5 +23,11 @@ public record Targets(double messagesPerOperation, long medianMillis, long maxMi
   /** Whether a program spends more messages an operation than any load explains. */
   public boolean areFarExceededBy(double messages) {
     return messages >= FAR * messagesPerOperation;
+  }
+
+  /** Whether stable latencies, by quantile, miss a target. */
+  public boolean areMissedBy(Map<String, Long> latencies) {
+    return latencies.getOrDefault("0.5", 0L) >= medianMillis
+        || latencies.getOrDefault("1", 0L) >= maxMillis;
   }
 }

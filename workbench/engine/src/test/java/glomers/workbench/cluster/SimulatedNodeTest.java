@@ -6,7 +6,7 @@ import glomers.common.node.Environment;
 import glomers.common.node.Node;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
-import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
@@ -38,8 +38,8 @@ class SimulatedNodeTest {
             }
 
             @Override
-            public void add(String name, FindingKind kind, String message) {
-              failures.add(kind + ": " + message);
+            public void add(Finding finding) {
+              failures.add(finding.kind() + ": " + finding.message());
               loop.stop();
             }
           },
@@ -57,7 +57,7 @@ class SimulatedNodeTest {
           },
           NodeObserver.NONE,
           new ProgramGuard(),
-          new RecentLog("n0"),
+          new RecentLog(),
           NodeOutputs.ofFirstLife());
 
   @Test

@@ -7,6 +7,7 @@ import glomers.common.protocol.Message;
 import glomers.workbench.cluster.Silence.Form;
 import glomers.workbench.diagnosis.Observation.Sign;
 import glomers.workbench.finding.Excuse;
+import glomers.workbench.finding.Located;
 import glomers.workbench.machine.ProcessTree.Activity;
 import glomers.workbench.message.Packet;
 import java.io.IOException;
@@ -56,7 +57,7 @@ class CauseTest {
       long used, long waited, String looks, String facts, Cause.Kind kind, String delay) {
     Cause cause = Cause.of(seen(used, waited, looks, facts));
     assertThat(cause.kind()).isEqualTo(kind);
-    assertThat(cause.form() == Form.NAMES_NODE).isEqualTo(cause.sentence().contains("n0"));
+    assertThat(cause.form() == Form.NAMES_NODE).isEqualTo(cause.sentence().text().contains("n0"));
     assertThat(cause.form() == Form.ONLY_LOCATION).isEqualTo(facts.contains("where"));
     assertThat(cause.delayNanos())
         .isEqualTo(
@@ -89,7 +90,7 @@ class CauseTest {
           0   | READING                 | STARTED              | After its STDIN was closed, n0 kept running but did not reply.
           """)
   void each_cause_has_its_sentence(long used, String looks, String facts, String sentence) {
-    assertThat(Cause.of(seen(used, 0, looks, facts)).sentence()).isEqualTo(sentence);
+    assertThat(Cause.of(seen(used, 0, looks, facts)).sentence()).hasToString(sentence);
   }
 
   @ParameterizedTest
@@ -102,9 +103,10 @@ class CauseTest {
   void a_busy_machine_is_named_and_excuses_the_node(
       long used, long waited, String fact, boolean isNamed) {
     Cause cause = Cause.of(seen(used, waited, "RUNNING", fact + " where"));
-    assertThat(cause.sentence().contains("main.go:4")).isEqualTo(used > 50 || isNamed);
-    assertThat(cause.sentence().contains("machine is busy")).isEqualTo(isNamed);
-    assertThat(cause.sentence().contains("a loop")).isEqualTo(!isNamed);
+    assertThat(cause.sentence().text().contains("main.go:4")).isEqualTo(used > 50 || isNamed);
+    assertThat(cause.sentence().locations()).hasSize(used > 50 || isNamed ? 1 : 0);
+    assertThat(cause.sentence().text().contains("machine is busy")).isEqualTo(isNamed);
+    assertThat(cause.sentence().text().contains("a loop")).isEqualTo(!isNamed);
     assertThat(cause.delayNanos() == Excuse.STARVED).isEqualTo(isNamed);
   }
 
@@ -138,7 +140,8 @@ class CauseTest {
             .map(Sign::valueOf)
             .collect(Collectors.toSet()),
         all.contains("reply") ? List.of(REPLY) : List.of(),
-        Optional.of("is waiting at main.go:4").filter(where -> all.contains("where")),
+        Optional.of(Located.quoting("is waiting at main.go:4"))
+            .filter(where -> all.contains("where")),
         all.contains("peer") ? "It asked n1." : "");
   }
 }

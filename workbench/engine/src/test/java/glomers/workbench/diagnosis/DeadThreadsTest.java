@@ -117,7 +117,7 @@ class DeadThreadsTest {
 
   private static List<String> words(String log) {
     return DeadThreads.in(new Stderr(log.lines().toList()), "n0").stream()
-        .map(it -> it.withQuote(it.words()))
+        .map(it -> it.withQuote(it.words(), "").text())
         .toList();
   }
 }

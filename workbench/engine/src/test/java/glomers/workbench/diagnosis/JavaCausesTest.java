@@ -3,7 +3,7 @@ package glomers.workbench.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.common.node.LogEntry;
-import glomers.workbench.cluster.JavaTrace;
+import glomers.common.protocol.Body;
 import glomers.workbench.cluster.LoggedException;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,7 @@ class JavaCausesTest {
 
   @Test
   void a_handler_that_our_library_logged_has_its_cause_too() {
-    String entry = new LogEntry.HandlerFailed("{}", "c1").text() + "\n";
+    String entry = new LogEntry.HandlerFailed(new Body.Read(), "c1", null).heading() + "\n";
     assertThat(words(entry + WRAPPER + CAUSE))
         .singleElement()
         .asString()
@@ -73,7 +73,7 @@ class JavaCausesTest {
 
   @Test
   void a_callback_has_its_cause_unless_that_is_the_failure_of_its_rpc() {
-    String callback = new LogEntry.CallbackFailed().text() + "\n" + WRAPPER;
+    String callback = new LogEntry.CallbackFailed(null).heading() + "\n" + WRAPPER;
     String words = "n0's RPC callback threw RuntimeException at Node.java:10";
     assertThat(words(callback + "Caused by: glomers.common.node.RpcException: timeout\n"))
         .containsExactly(words);
@@ -102,14 +102,14 @@ class JavaCausesTest {
 
   @Test
   void the_line_is_found_below_a_message_of_several_lines() {
-    String entry = new LogEntry.TimerFailed(false).text() + "\n";
+    String entry = new LogEntry.TimerFailed(false, null).heading() + "\n";
     assertThat(words(entry + WRAPPER.replace("Exception", "Exception: unclosed\n[\n\n ^")))
         .containsExactly("n0's timer task threw RuntimeException at Node.java:10");
   }
 
   @Test
   void an_exception_without_frames_does_not_get_the_line_of_another() {
-    String entry = new LogEntry.TimerFailed(false).text() + "\n";
+    String entry = new LogEntry.TimerFailed(false, null).heading() + "\n";
     for (String rest : List.of(WRAPPER, CAUSE, entry + WRAPPER.replace("java.lang.", ""))) {
       assertThat(exceptions(entry + "java.lang.ArithmeticException\n" + rest).get(0).place())
           .isEmpty();
@@ -119,8 +119,8 @@ class JavaCausesTest {
   @Test
   void names_may_have_letters_beyond_ascii() {
     String trace = "übung.Überlauf\n\tat übung.Lösung.zähle(Lösung.java:7)\n";
-    for (String head : List.of(THREAD, new LogEntry.TimerFailed(false).text() + "\n")) {
-      assertThat(exceptions(head + trace + "Caused by: " + trace).get(0).locations())
+    for (String head : List.of(THREAD, new LogEntry.TimerFailed(false, null).heading() + "\n")) {
+      assertThat(exceptions(head + trace + "Caused by: " + trace).get(0).words().locations())
           .hasToString("[Lösung.java:7, Lösung.java:7]");
     }
   }
@@ -130,7 +130,7 @@ class JavaCausesTest {
   }
 
   private static List<String> words(String log) {
-    return exceptions(log).stream().map(LoggedException::words).toList();
+    return exceptions(log).stream().map(it -> it.words().text()).toList();
   }
 
   private static List<LoggedException> exceptions(String log) {

@@ -61,7 +61,8 @@ class PostMortemTest {
     add("n0", () -> reply("n0", "c0"));
     examine();
     assertThat(found.get("n0").heldBack()).isEmpty();
-    assertThat(found.get("n0").lastWords()).endsWith("at A.java:7");
+    assertThat(found.get("n0").lastWords().text()).endsWith("at A.java:7");
+    assertThat(found.get("n0").lastWords().locations()).hasToString("[A.java:7]");
   }
 
   @Test
@@ -69,7 +70,7 @@ class PostMortemTest {
     add("n0", () -> reply("n0", "n1"));
     examine();
     assertThat(found.get("n0").heldBack()).isEmpty();
-    assertThat(found.get("n0").lastWords()).isEqualTo("last words");
+    assertThat(found.get("n0").lastWords().text()).isEqualTo("last words");
     assertThat(loop.now()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(1500));
   }
 
@@ -78,7 +79,7 @@ class PostMortemTest {
     postMortem.add("n0", new Fake(directory.resolve("node"), false, () -> {}), "It asked n1.");
     examine();
     assertThat(found.get("n0").guess()).isEqualTo("It asked n1.");
-    assertThat(found.get("n0").cause()).isEmpty();
+    assertThat(found.get("n0").cause().text()).isEmpty();
   }
 
   @Test

@@ -2,6 +2,8 @@ package glomers.workbench.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import glomers.workbench.finding.Located;
+import glomers.workbench.finding.SourceLocation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -241,7 +243,9 @@ class ThreadDumpTest {
   }
 
   private static String words(String dump) {
-    return ThreadDump.words(new Stderr(dump.lines().toList())).orElse("");
+    Located words = ThreadDump.words(new Stderr(dump.lines().toList())).orElse(Located.EMPTY);
+    assertThat(words.locations()).isEqualTo(SourceLocation.findIn(words.text()));
+    return words.text();
   }
 
   @Test

@@ -3,6 +3,7 @@ package glomers.workbench.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import glomers.workbench.finding.Located;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,9 +65,9 @@ class ProgramGuardTest {
               for (int i = 0; i < 10; i++) {
                 guard.call(node, () -> "handling", () -> {});
               }
-              return guard.call(node, () -> "handling", floods);
+              return guard.call(node, () -> "handling", floods).map(Located::text);
             },
-            overrun -> Optional.of(overrun.text()));
+            overrun -> Optional.of(overrun.message().text()));
     assertThat(problem).get().asString().contains("100000 messages");
     assertThat(sent[0]).isEqualTo(101_050);
   }
@@ -128,6 +129,7 @@ class ProgramGuardTest {
 
   private Optional<String> simulate(Runnable code) {
     return guard.run(
-        () -> guard.call(node, () -> "handling", code), overrun -> Optional.of(overrun.text()));
+        () -> guard.call(node, () -> "handling", code).map(Located::text),
+        overrun -> Optional.of(overrun.message().text()));
   }
 }

@@ -11,6 +11,7 @@ import glomers.workbench.cluster.Silence;
 import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Located;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
@@ -28,10 +29,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class InitializationTest {
   private static final Silence SLOW =
       new Silence(
-          "It is slow.",
+          Located.of("It is slow."),
           Silence.Form.PLAIN,
           "It may wait.",
-          "Its log.",
+          Located.of("Its log."),
           Excuse.UNSEEN,
           Optional.empty(),
           Optional.empty());
@@ -62,7 +63,7 @@ class InitializationTest {
   @CsvSource({"true, UNKNOWN", "false, INVALID"})
   void a_late_init_is_unknown_only_if_the_node_was_seen_to_wait_for_a_processor(
       boolean wasStarved, Verdict verdict) throws Exception {
-    Silence silence = new Silence("", "", wasStarved ? Excuse.STARVED : Excuse.UNSEEN);
+    Silence silence = new Silence("", Located.EMPTY, wasStarved ? Excuse.STARVED : Excuse.UNSEEN);
 
     assertThat(run(1, silence, request -> Optional.empty()).verdict()).isEqualTo(verdict);
   }
@@ -126,7 +127,14 @@ class InitializationTest {
   }
 
   private static Silence certain(String cause, Silence.Form form) {
-    return new Silence(cause, form, "", "", Excuse.NEVER, Optional.empty(), Optional.empty());
+    return new Silence(
+        Located.of(cause),
+        form,
+        "",
+        Located.EMPTY,
+        Excuse.NEVER,
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static String message(Outcome outcome) {

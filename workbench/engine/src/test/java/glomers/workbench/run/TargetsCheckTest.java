@@ -24,7 +24,7 @@ class TargetsCheckTest {
   @Test
   void targets_are_met_if_all_three_values_are_below_them() {
     assertThat(judge(29.9, 399, 599, false))
-        .isEqualTo(new TargetsResult(Status.MET, List.of(), List.of()));
+        .isEqualTo(new TargetsResult(Status.MET, List.of(), List.of(), false));
   }
 
   @Test
@@ -81,7 +81,8 @@ class TargetsCheckTest {
     Scenario scenario = change.apply(ScenarioBuilder.of(Challenge.C3D)).build();
     TargetsResult result =
         TargetsCheck.check(TARGETS, scenario, 1000, 0, workload(Map.of()), false);
-    assertThat(result).isEqualTo(new TargetsResult(Status.NOT_JUDGED, List.of(reason), List.of()));
+    assertThat(result)
+        .isEqualTo(new TargetsResult(Status.NOT_JUDGED, List.of(reason), List.of(), false));
   }
 
   private static TargetsResult judge(double messages, long half, long all, boolean inDoubt) {

@@ -40,7 +40,7 @@ class ServicesTest {
   private void connect(long seed, long latency) {
     loop = EventLoop.virtual();
     network = TestRuns.network(loop, latency, Journal.NONE);
-    Services.connect(network, seed, (node, kind, text) -> findings.add(kind + " " + text));
+    Services.connect(network, seed, it -> findings.add(it.kind() + " " + it.message()));
     for (String node : List.of("n0", "n1")) {
       network.connect(
           node,

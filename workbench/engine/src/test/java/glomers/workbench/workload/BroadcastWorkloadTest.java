@@ -50,8 +50,8 @@ class BroadcastWorkloadTest {
             ScenarioBuilder.of(Challenge.NONE).nodes(1).seed(2).build(),
             new Worker.Settings(
                 new History(loop::now, operations::add),
-                new Client.Factory(loop, network, (node, kind, text) -> {}, Answers.UNHEARD),
-                (node, kind, text) -> {},
+                new Client.Factory(loop, network, _ -> {}, Answers.UNHEARD),
+                _ -> {},
                 SECOND),
             () -> false,
             maxOperations);

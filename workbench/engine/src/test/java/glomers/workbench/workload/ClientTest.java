@@ -26,7 +26,7 @@ class ClientTest {
   void a_suspension_as_long_as_the_timeout_does_not_make_a_reply_late() throws Exception {
     List<Client.Reply> replies = new ArrayList<>();
     network.connect("n0", (id, request) -> answerAfterSuspension(request));
-    new Client.Factory(loop, network, (node, kind, text) -> {}, Answers.UNHEARD)
+    new Client.Factory(loop, network, _ -> {}, Answers.UNHEARD)
         .create()
         .rpc(
             "n0",

@@ -59,9 +59,8 @@ class WorkerTest {
     Worker.Settings settings =
         new Worker.Settings(
             new History(loop::now, operations::add),
-            new Client.Factory(
-                loop, network, (node, kind, text) -> findings.add(text), Answers.UNHEARD),
-            (node, kind, text) -> findings.add(text),
+            new Client.Factory(loop, network, it -> findings.add(it.message()), Answers.UNHEARD),
+            it -> findings.add(it.message()),
             TimeUnit.SECONDS.toNanos(1));
     String function = broadcast.isPresent() ? OperationRecorder.BROADCAST : OperationRecorder.READ;
     new Worker(0, "n0", 1, settings).invoke(function, broadcast, loop::stop);

@@ -220,7 +220,7 @@ final class Nodes implements NodeObserver {
     timeline.add(
         Detail.Kind.EXCEPTION, "throws " + quoted, thrown.place().orElse(SourceLocation.NONE));
     if (exceptions.size() < MAX_EXCEPTIONS) {
-      exceptions.add(thrown.words().replace("threw " + name, "threw " + quoted) + ".");
+      exceptions.add(thrown.words(quoted) + ".");
     }
   }
 
@@ -253,7 +253,7 @@ final class Nodes implements NodeObserver {
   }
 
   @Override
-  public void debug(String node, Supplier<String> entry) {
+  public void debug(String node, LogEntry entry) {
     if (timeline.isExamining() && entry instanceof LogEntry.Ignored) {
       timeline.add(Detail.Kind.LOG, "ignores the reply, because no RPC is waiting for it any more");
     }

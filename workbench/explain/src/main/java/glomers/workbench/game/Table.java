@@ -2,6 +2,7 @@ package glomers.workbench.game;
 
 import glomers.common.protocol.Body;
 import glomers.workbench.cluster.Cluster;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.game.Position.Result;
 import glomers.workbench.game.Position.Row;
@@ -229,9 +230,9 @@ final class Table implements Cluster.Listener {
   }
 
   @Override
-  public void add(String node, FindingKind kind, String message) {
-    if (kind.has(FindingKind.Trait.ENDS)) {
-      halt(message + ".");
+  public void add(Finding finding) {
+    if (finding.has(FindingKind.Trait.ENDS)) {
+      halt(finding.message() + ".");
     }
   }
 

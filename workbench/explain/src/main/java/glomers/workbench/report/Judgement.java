@@ -3,13 +3,12 @@ package glomers.workbench.report;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.finding.FindingKind.Trait;
 import glomers.workbench.run.MissingValues;
 import glomers.workbench.run.Outcome;
+import glomers.workbench.run.Ranking;
 import glomers.workbench.run.TargetsResult;
 import glomers.workbench.values.Explanation;
 import glomers.workbench.values.FinalReads;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,16 +32,11 @@ public record Judgement(
     boolean isEverywhere) {
   public static Judgement of(Outcome run) {
     int missing = run.completed() ? MissingValues.of(run).size() : 0;
-    Optional<Finding> decisive =
-        run.completed() && run.verdict() == Verdict.INVALID
-            ? run.findings().stream()
-                .filter(it -> run.makesInvalid(it) && outweighs(it, missing))
-                .findFirst()
-            : run.reason();
+
     return new Judgement(
         run.verdict(),
         run.findings(),
-        decisive,
+        Ranking.unlessOutweighed(run.reason(), run.verdict(), missing),
         missing,
         run.workload().attempts(),
         run.targets().filter(any -> run.targetsVerdict() != Verdict.VALID),
@@ -56,35 +50,15 @@ public record Judgement(
       int missing,
       int values,
       Optional<TargetsResult> unmet) {
-    boolean isUnknown = verdict == Verdict.UNKNOWN;
-    Optional<Finding> decisive =
-        findings.stream()
-            .filter(it -> verdict != Verdict.VALID && !it.has(Trait.NOTE))
-            .filter(it -> isUnknown || missing == 0 || outweighs(it, missing))
-            .min(
-                Comparator.comparing(
-                        (Finding it) -> !(isUnknown ? it.has(Trait.UNKNOWN) : isFatal(it)))
-                    .thenComparing(it -> !it.is(FindingKind.UNFINISHED))
-                    .thenComparing(it -> !it.isAgainstProgram()));
+
     return new Judgement(
         verdict,
         findings,
-        decisive,
+        Ranking.unlessOutweighed(Ranking.first(verdict, findings), verdict, missing),
         missing,
         values,
         unmet.filter(any -> verdict == Verdict.VALID),
         false);
-  }
-
-  /** Whether a finding counts for more than missing values, which may be its consequence. */
-  private static boolean outweighs(Finding finding, int missing) {
-    return !finding.is(FindingKind.NOT_EVERYWHERE) && (missing == 0 || isFatal(finding));
-  }
-
-  private static boolean isFatal(Finding finding) {
-    return finding.has(Trait.ENDS)
-        || finding.has(Trait.INVALID)
-        || finding.is(FindingKind.NO_ANSWER);
   }
 
   /** Whether every node showed every value in its final read. */
@@ -125,7 +99,7 @@ public record Judgement(
 
   /** Returns the explanation that shows what decided the verdict, if one does. */
   public Optional<Explanation> example(List<Explanation> all) {
-    boolean isSlow = unmet.filter(it -> it.reasons().toString().contains(" delay ")).isPresent();
+    boolean isSlow = unmet.filter(TargetsResult::isSlow).isPresent();
     return all.stream().findFirst().filter(first -> first.isLost() ? isForValues() : isSlow);
   }
 

@@ -31,9 +31,6 @@ public final class ResultRows {
   /** The name of the row with Maelstrom's counts. Only that row uses Maelstrom's words. */
   static final String MAELSTROM = "Maelstrom";
 
-  /** The end of the row "operations" if all succeeded. */
-  static final String ALL_OK = " 0 failed, 0 unknown";
-
   private ResultRows() {}
 
   /** Returns a test's summary rows, or an empty list if the test ended early. */

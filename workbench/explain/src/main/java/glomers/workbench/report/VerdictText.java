@@ -1,5 +1,6 @@
 package glomers.workbench.report;
 
+import glomers.workbench.checker.Stats;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
@@ -50,7 +51,12 @@ public final class VerdictText {
 
   private static String block(Outcome outcome, List<Explanation> explanations, List<Row> figures) {
     return block(
-        Judgement.of(outcome), FailureNarrative.ofWritten(outcome), explanations, figures, STRICT);
+        Judgement.of(outcome),
+        FailureNarrative.ofWritten(outcome),
+        explanations,
+        figures,
+        outcome.stats(),
+        STRICT);
   }
 
   /**
@@ -64,6 +70,7 @@ public final class VerdictText {
       List<Line> events,
       List<Explanation> explanations,
       List<Row> figures,
+      Stats stats,
       String strictly) {
     List<Line> lines = new ArrayList<>(List.of(Line.of(judged.sentence())));
     cause(judged, explanations).stream().map(Row::line).forEach(lines::add);
@@ -90,7 +97,7 @@ public final class VerdictText {
       lines.add(
           new Line(Row.exact("", ACCEPTED.formatted(strictly)), "")); // keeps a command on one line
     }
-    figures.stream().filter(row -> isShown(row, judged)).map(Row::line).forEach(lines::add);
+    figures.stream().filter(row -> isShown(row, judged, stats)).map(Row::line).forEach(lines::add);
     return lines.stream().map(line -> line.wrapped() + "\n").collect(Collectors.joining());
   }
 
@@ -102,10 +109,10 @@ public final class VerdictText {
   }
 
   /** Whether a figure adds to the first sentence. The page has them all. */
-  private static boolean isShown(Row figure, Judgement judged) {
+  private static boolean isShown(Row figure, Judgement judged, Stats stats) {
     boolean isInvalid = judged.verdict() == Verdict.INVALID;
     return switch (figure.name()) {
-      case "operations" -> !figure.text().endsWith(ResultRows.ALL_OK);
+      case "operations" -> stats.all().fail() + stats.all().info() > 0;
       case "missing" ->
           !judged.isForValues()
               && judged.decisive().filter(it -> it.is(FindingKind.NO_FINAL_READ)).isEmpty();

@@ -4,7 +4,6 @@ import glomers.common.node.LogEntry;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Turns the debug entries of one node's runtime into what it decided. Not thread-safe. */
 public final class LibraryDecisions {
@@ -14,7 +13,7 @@ public final class LibraryDecisions {
   /**
    * Returns the decision that an entry reports; empty for a timeout, which is an event of its own.
    */
-  public Optional<String> read(Supplier<String> entry) {
+  public Optional<String> read(LogEntry entry) {
     if (entry instanceof LogEntry.Expired rpc) {
       timeouts.put(rpc.request(), rpc.millis());
       return Optional.empty();
@@ -24,6 +23,6 @@ public final class LibraryDecisions {
           millis == null ? "no RPC is waiting for it" : "its RPC timed out after " + millis + " ms";
       return Optional.of("the reply is ignored because " + reason);
     }
-    return Optional.of(entry.get());
+    return Optional.of(entry.text());
   }
 }

@@ -2,6 +2,7 @@ package glomers.workbench.trace;
 
 import glomers.common.node.Environment.Timeout;
 import glomers.common.node.Environment.Timer;
+import glomers.common.node.LogEntry;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.cluster.LoggedException;
@@ -27,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.function.Supplier;
 
 /**
  * One run of a probed program. Divides the run into events, and notifies an observer of each event
@@ -189,7 +189,7 @@ final class Replay implements NodeObserver {
   }
 
   @Override
-  public void debug(String node, Supplier<String> entry) {
+  public void debug(String node, LogEntry entry) {
     if (observer.wantsDecisions()) {
       decisions.get(node).read(entry).map(Action.Decision::new).ifPresent(observer::onAction);
     }

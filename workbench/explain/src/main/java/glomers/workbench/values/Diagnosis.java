@@ -141,7 +141,8 @@ final class Diagnosis {
     for (LoggedException thrown :
         SuspectedExceptions.among(outcome.exceptions(), suspects, question).reversed()) {
       facts.addFirst(
-          new Fact.Timed(thrown.time().orElse(Long.MIN_VALUE), Fact.of(ThrownText.of(thrown))));
+          new Fact.Timed(
+              thrown.time().orElse(Long.MIN_VALUE), Fact.of(ThrownText.of(thrown) + ".")));
     }
     return facts;
   }

@@ -249,7 +249,7 @@ class GuardedProgramTest {
     Supplier<NodeProgram> program = load("", members + fail);
     String text =
         members.split("// ")[1] + " java.lang.IllegalStateException: boom, at Mine.java:10";
-    assertThat(TrialStart.of(program, List.of()).map(TrialStart.Problem::text))
+    assertThat(TrialStart.of("the program", program, List.of()).map(TrialStart.Problem::text))
         .hasValueSatisfying(problem -> assertThat(problem).contains(text));
     Outcome outcome = Simulation.run(SCENARIO, load("", members + fail));
     assertThat(text(outcome, "not-startable")).contains(text, ", in fail");
@@ -259,7 +259,7 @@ class GuardedProgramTest {
   @Test
   void a_program_whose_start_does_not_end_is_named_before_the_test() throws Exception {
     Supplier<NodeProgram> program = load("", "static { for (int i = 0; i >= 0; i = i) { } }");
-    assertThat(TrialStart.of(program, List.of()))
+    assertThat(TrialStart.of("the program", program, List.of()))
         .hasValueSatisfying(problem ->
             assertThat(problem.text())
                 .startsWith("the program did not finish starting within 2 s")

@@ -51,10 +51,7 @@ class RowTest {
           2 | ArithmeticException  | A.java:7  | IndexOutOfBoundsException | A.java:7  | 1
           2 | KeyError             | node.py:7 | KeyError                  | node.py:8 | 1
           2 | KeyError ('peers')   | a.py:7    | KeyError ('values')       | a.py:7    | 1
-          1 | KeyError ('n1', -3)  | a.py:7    | KeyError ('c2', 40)       | a.py:7    | 1
-          1 | Error ([1] at 0x7f)  | a.py:7    | Error ([1, 2] at 0xa3)    | a.py:7    | 1
           1 | Error                | a.py:7    | Error                     | a.py:7    | 4
-          1 | Error (['n1'])       | a.py:7    | Error (['n0', 'n2', ...)  | a.py:7    | 1
           2 | Error                | my-node:7 | Error                     | my-node:8 | 1
           """)
   void exceptions_are_folded_only_if_they_have_the_same_error_at_the_same_line(

@@ -60,7 +60,7 @@ class ThrownExceptionTest {
             false,
             "");
 
-    assertThat(ThrownText.of(thrown)).isEqualTo("During start-up, n0's timer task threw Error.");
+    assertThat(ThrownText.of(thrown)).hasToString("During start-up, n0's timer task threw Error");
   }
 
   @Test

@@ -45,6 +45,9 @@ final class JepsenLog {
   /** A description of the exception that aborted the test, if any. */
   Optional<String> exception = Optional.empty();
 
+  /** Whether the test was aborted because a node did not reply to {@code init} in time. */
+  boolean isInitTimeout;
+
   /** Whether the test was aborted because a node did not reply in time. */
   boolean isTimeout;
 
@@ -105,6 +108,7 @@ final class JepsenLog {
     }
     String message = first.group(1);
     isTimeout = message.equals("Client read timeout") || message.endsWith("did not respond.");
+    isInitTimeout = message.contains("an init message");
     // A topology timeout's message does not name the request, so search the stack trace.
     if (isTimeout && stackTrace.contains("topology_BANG_")) {
       return Optional.of("a node did not answer the topology request within 5 s");

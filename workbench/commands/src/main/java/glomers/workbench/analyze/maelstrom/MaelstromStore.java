@@ -182,6 +182,11 @@ public final class MaelstromStore {
     return log.isTimeout;
   }
 
+  /** Whether Maelstrom gave up waiting for a reply to {@code init}. */
+  public boolean endedInInit() {
+    return log.isInitTimeout;
+  }
+
   /** Whether a node's process ended before the test did. */
   public boolean hasCrash() {
     return log.crash.isPresent();

@@ -4,6 +4,7 @@ import glomers.common.io.LineReader;
 import glomers.common.protocol.MalformedMessageException;
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Located;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import java.io.IOException;
@@ -158,6 +159,6 @@ final class NodeOutput {
   /** Posts a finding about this node to the event loop. */
   private void fail(FindingKind kind, String message) throws InterruptedException {
     arrivals.handOver(); // post pending messages first, so that they arrive before the finding
-    loop.post(() -> listener.add(id, kind, message));
+    loop.post(() -> listener.add(id, kind, Located.quoting(message)));
   }
 }

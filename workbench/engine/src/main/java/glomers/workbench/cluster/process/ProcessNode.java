@@ -3,6 +3,7 @@ package glomers.workbench.cluster.process;
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Located;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.machine.Daemon;
@@ -203,7 +204,8 @@ final class ProcessNode implements Network.Endpoint, NodeProcess {
   /** Returns a finding if the process has exited without the workbench causing it. */
   Optional<Finding> death() {
     return unexpectedExit
-        .map(status -> Phrases.sentences(id + " died: " + status + ".", lastWords()))
+        .map(status ->
+            Located.sentences(id + " died: " + status + ".", Located.quoting(lastWords())))
         .map(text -> new Finding(FindingKind.NODE_DIED, Optional.of(id), text));
   }
 
@@ -225,7 +227,7 @@ final class ProcessNode implements Network.Endpoint, NodeProcess {
       if (!reader.isAlive()) {
         stdout.reportEmptyLine();
       }
-      loop.post(() -> listener.add(id, FindingKind.NODE_DIED, death.get().message()));
+      loop.post(() -> listener.add(death.get()));
     }
   }
 }

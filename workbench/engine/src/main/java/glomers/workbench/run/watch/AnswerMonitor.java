@@ -5,7 +5,7 @@ import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
-import glomers.workbench.finding.Phrases;
+import glomers.workbench.finding.Located;
 import glomers.workbench.history.Operation;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Lateness;
@@ -247,17 +247,20 @@ public final class AnswerMonitor implements Answers, Watcher {
     Excuse inFlight = new Excuse(timeoutNanos, sent, sent + timeoutNanos);
     // A node that answers everything else is not stuck, so its waiting threads are probably
     // healthy.
-    String cause =
-        onlyRepeats && silence.form() == Silence.Form.ONLY_LOCATION ? "" : silence.cause();
-    String why =
+    Located cause =
+        onlyRepeats && silence.form() == Silence.Form.ONLY_LOCATION
+            ? Located.EMPTY
+            : silence.cause();
+    Located why =
         lateness.deliveries().explain(inFlight)
-            ? "The workbench delivered messages up to %s ms late, so the node may not have received the request."
-                .formatted(millisLate(inFlight))
-            : Phrases.sentences(cause, onlyRepeats ? "" : silence.guess(), silence.lastWords());
+            ? Located.of(
+                "The workbench delivered messages up to %s ms late, so the node may not have received the request."
+                    .formatted(millisLate(inFlight)))
+            : Located.sentences(cause, onlyRepeats ? "" : silence.guess(), silence.lastWords());
     String repeats = onlyRepeats ? RepeatedValues.ALONE_LACK_REPLIES : "";
     String unanswered =
         node.text(name, seconds(), began, disruptedSince.test(began), endRun.isPresent());
-    String text = Phrases.sentences(unanswered, repeats, why);
+    Located text = Located.sentences(unanswered, repeats, why);
     Excuse excuse = new Excuse(Math.min(silence.delayNanos(), timeoutNanos), sent, inFlight.to());
     return new Finding(FindingKind.NO_ANSWER, Optional.of(name), text, excuse);
   }

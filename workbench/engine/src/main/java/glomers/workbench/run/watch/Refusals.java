@@ -2,8 +2,10 @@ package glomers.workbench.run.watch;
 
 import glomers.common.protocol.Body;
 import glomers.common.protocol.ErrorCode;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.FindingListener;
+import glomers.workbench.finding.Located;
 import glomers.workbench.history.Operation;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
@@ -39,9 +41,10 @@ public final class Refusals implements Watcher {
   }
 
   /** Describes an error reply for the user. */
-  public static String text(String node, String operation, Object name, Object text) {
-    return "%s answered a %s with the error \"%s\": %s"
-        .formatted(node, operation, name, Printable.text(String.valueOf(text), MAX_QUOTED_CHARS));
+  public static Finding finding(String node, String operation, Object name, Object text) {
+    String start = "%s answered a %s with the error \"%s\": ".formatted(node, operation, name);
+    Located quote = Located.quoting(Printable.text(String.valueOf(text), MAX_QUOTED_CHARS));
+    return new Finding(FindingKind.REFUSED, Optional.of(node), Located.of(start, quote));
   }
 
   @Override
@@ -58,8 +61,8 @@ public final class Refusals implements Watcher {
       Optional<String> name =
           ErrorCode.of(error.code()).map(Refusals::name).filter(FATAL::contains);
       if (name.isPresent() && Set.of(Operation.BROADCAST, Operation.READ).contains(operation)) {
-        String text = text(node, operation, name.get(), error.text());
-        loop.after(DELIVERY_NANOS, () -> listener.add(node, FindingKind.REFUSED, text));
+        Finding refusal = finding(node, operation, name.get(), error.text());
+        loop.after(DELIVERY_NANOS, () -> listener.add(refusal));
       }
     }
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.finding.Finding;
-import glomers.workbench.finding.FindingKind;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.machine.Ended;
 import glomers.workbench.message.Packet;
@@ -131,7 +130,7 @@ class ProcessClusterTest {
     }
 
     @Override
-    public void add(String node, FindingKind kind, String message) {
+    public void add(Finding finding) {
       loop.stop();
     }
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.workbench.cluster.Cluster;
-import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.machine.Ended;
 import glomers.workbench.message.Packet;
@@ -254,8 +254,8 @@ class ProcessNodeTest {
           }
 
           @Override
-          public void add(String node, FindingKind kind, String message) {
-            failures.add(kind + ": " + message);
+          public void add(Finding finding) {
+            failures.add(finding.kind() + ": " + finding.message());
           }
         };
     process = group.start(List.of("sh", "-c", script), directory.resolve("n0.log")).orElseThrow();

@@ -9,6 +9,7 @@ import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
+import glomers.workbench.finding.Located;
 import glomers.workbench.history.Operation;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Lateness;
@@ -182,13 +183,13 @@ class AnswerMonitorTest {
       long second, Silence.Form form, boolean namesLine) {
     Silence silence =
         new Silence(
-            "See main.go:31.",
+            Located.of("See main.go:31."),
             form,
             "",
-            "",
+            Located.EMPTY,
             Excuse.NEVER,
             Optional.empty(),
-            Optional.of("is at main.go:31"));
+            Optional.of(Located.of("is at main.go:31")));
     assertThat(afterBroadcasts(7, second, silence).contains("main.go:31")).isEqualTo(namesLine);
   }
 
@@ -212,7 +213,9 @@ class AnswerMonitorTest {
   /** The finding about a node that replied only to the first of two broadcasts. */
   private String afterBroadcasts(long first, long second) {
     return afterBroadcasts(
-        first, second, new Silence("Perhaps it waits.", "Its last words.", Excuse.NOTICEABLE));
+        first,
+        second,
+        new Silence("Perhaps it waits.", Located.of("Its last words."), Excuse.NOTICEABLE));
   }
 
   private String afterBroadcasts(long first, long second, Silence silence) {
@@ -236,7 +239,7 @@ class AnswerMonitorTest {
   }
 
   private static Silence silence(String lastWords) {
-    return new Silence("", lastWords, Excuse.NOTICEABLE);
+    return new Silence("", Located.of(lastWords), Excuse.NOTICEABLE);
   }
 
   private static Packet read(long msgId) {

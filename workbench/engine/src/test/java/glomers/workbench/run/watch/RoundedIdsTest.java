@@ -17,7 +17,7 @@ class RoundedIdsTest {
   private static final long ROUNDED = 1_798_222_776_088_522_500L;
 
   private final List<String> found = new ArrayList<>();
-  private final RoundedIds watcher = new RoundedIds((node, kind, text) -> found.add(text));
+  private final RoundedIds watcher = new RoundedIds(it -> found.add(it.message()));
 
   @Test
   void a_reply_with_a_rounded_id_is_reported_with_both_ids() {

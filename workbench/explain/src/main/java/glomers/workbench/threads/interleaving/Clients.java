@@ -6,6 +6,7 @@ import glomers.common.protocol.Message;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.SmallCluster;
 import glomers.workbench.cluster.SmallCluster.NodeTask;
+import glomers.workbench.finding.Located;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.text.Series;
@@ -49,7 +50,7 @@ final class Clients implements SmallCluster.Surroundings {
   private boolean hasDropped;
   private int timersRun;
   // The first exception and its input, if a challenge may have that input.
-  private Optional<String> thrown = Optional.empty();
+  private Optional<Located> thrown = Optional.empty();
 
   /** Starts n0, with the records {@code stored} on its disk. */
   Clients(
@@ -96,7 +97,7 @@ final class Clients implements SmallCluster.Surroundings {
     return exceptions;
   }
 
-  Optional<String> thrown() {
+  Optional<Located> thrown() {
     return thrown;
   }
 
@@ -104,7 +105,7 @@ final class Clients implements SmallCluster.Surroundings {
    * Records what the program threw, with the requests so far. In a challenge, clients repeat no
    * value and services answer, so other input proves no mistake.
    */
-  void recordThrown(String text) {
+  void recordThrown(Located text) {
     List<Body> broadcasts =
         requests.values().stream()
             .map(Message::body)
@@ -121,7 +122,7 @@ final class Clients implements SmallCluster.Surroundings {
                   Phrases.count(cluster.ids().size(), "node"),
                   sent.isEmpty() ? "no request" : Series.of(sent, "and"),
                   hasDropped ? " The network had lost messages between the nodes." : "");
-      thrown = Optional.of(text + input);
+      thrown = Optional.of(Located.of(text, input));
     }
   }
 

@@ -4,6 +4,7 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.ErrorCode;
 import glomers.common.protocol.Message;
 import glomers.common.protocol.MessageCodec;
+import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.SourceLocation;
 import java.util.HashSet;
@@ -68,7 +69,8 @@ final class InterleavingJudge {
     clients.replies().forEach((id, reply) -> judge(clients.requests().get(id), reply, sent));
     clients.exceptions().stream()
         .filter(thrown -> thrown.message().isEmpty())
-        .map(it -> new InterleavingFailure(FindingKind.EXCEPTION, it.words(), it.locations(), ""))
+        .map(LoggedException::words)
+        .map(it -> new InterleavingFailure(FindingKind.EXCEPTION, it.text(), it.locations(), ""))
         .forEach(failures::add);
     return failures;
   }

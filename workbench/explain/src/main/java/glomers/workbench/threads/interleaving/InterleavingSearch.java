@@ -1,6 +1,7 @@
 package glomers.workbench.threads.interleaving;
 
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Located;
 import glomers.workbench.guard.GuardedNode;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.instrumentation.Observer;
@@ -48,7 +49,7 @@ final class InterleavingSearch implements GuardedNode {
   private long longestSequentialCall;
   // The first reason why the search may have missed a failure.
   Optional<String> problem = Optional.empty();
-  Optional<String> thrown = Optional.empty(); // see Interleavings.Report
+  Optional<Located> thrown = Optional.empty(); // see Interleavings.Report
   private Clients clients; // of the current run; null until its first node has started
 
   /** The search state for one set of calls: the schedules to try, and the sequential results. */
@@ -231,7 +232,7 @@ final class InterleavingSearch implements GuardedNode {
     ScheduledRun[] run = {
       new ScheduledRun(schedule, List.of(), List.of(), List.of(), Set.of(), Optional.empty(), 0)
     };
-    Optional<String> error =
+    Optional<Located> error =
         guard.call(
             this,
             () -> "running its handlers",
@@ -245,8 +246,8 @@ final class InterleavingSearch implements GuardedNode {
   }
 
   /** Records why the search may miss a failure, keeping only the first reason. Returns empty. */
-  Optional<FailingRun> recordProblem(String reason) {
-    problem = problem.or(() -> Optional.of(reason));
+  Optional<FailingRun> recordProblem(Located reason) {
+    problem = problem.or(() -> Optional.of(reason.text()));
     return Optional.empty();
   }
 
@@ -302,7 +303,7 @@ final class InterleavingSearch implements GuardedNode {
       if (mode == Mode.SEQUENTIAL) {
         clients.exceptions().forEach(it -> recordProblem(it.words()));
         if (clients.isStorm()) {
-          recordProblem("the nodes never stop sending messages");
+          recordProblem(Located.of("the nodes never stop sending messages"));
         }
         isFutile |= clients.exceptions().size() > MAX_EXCEPTIONS || clients.isStorm();
         longestSequentialCall = Math.max(longestSequentialCall, scheduler.longestCall());

@@ -1,6 +1,7 @@
 package glomers.workbench.threads.interleaving;
 
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Located;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.threads.races.Sharing;
@@ -26,7 +27,7 @@ public final class Interleavings {
    * @param thrown the first exception without concurrency, and its input, if that input is legal
    */
   public record Report(
-      Optional<Interleaving> found, Optional<String> problem, Optional<String> thrown) {}
+      Optional<Interleaving> found, Optional<String> problem, Optional<Located> thrown) {}
 
   /**
    * Searches for a failing interleaving.
@@ -73,7 +74,7 @@ public final class Interleavings {
     Optional<InterleavingSearch.FailingRun> found =
         guard.run(
             () -> search.find(callSets, MAX_PREEMPTIONS),
-            overrun -> search.recordProblem(overrun.text()));
+            overrun -> search.recordProblem(overrun.message()));
     return new Report(
         found.map(failing -> explain(failing, program)), search.problem, search.thrown);
   }

@@ -1,5 +1,6 @@
 package glomers.workbench.threads.races;
 
+import glomers.workbench.finding.Located;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.instrumentation.Observer;
 import glomers.workbench.instrumentation.Probe;
@@ -35,7 +36,8 @@ public final class Races {
             Probe.setObserver(Observer.NONE);
           }
         },
-        overrun -> new Report(List.of(), Optional.of(overrun.text()), Optional.empty(), true));
+        overrun ->
+            new Report(List.of(), Optional.of(overrun.message().text()), Optional.empty(), true));
   }
 
   private static List<Race> races(AccessRecorder recorder, SourceLines source) {
@@ -55,7 +57,7 @@ public final class Races {
    *     time
    */
   public record Report(
-      List<Race> races, Optional<String> problem, Optional<String> thrown, boolean isOverrun) {
+      List<Race> races, Optional<String> problem, Optional<Located> thrown, boolean isOverrun) {
     public Report {
       races = List.copyOf(races);
     }

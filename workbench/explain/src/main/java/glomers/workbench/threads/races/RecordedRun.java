@@ -5,6 +5,7 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.SmallCluster;
+import glomers.workbench.finding.Located;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.scenario.Latency;
@@ -56,7 +57,7 @@ final class RecordedRun implements SmallCluster.Surroundings {
   private final Map<List<String>, LogicalThread> threadsByNodeAndSender = new HashMap<>();
   private final Map<String, VectorClock> clientClocks = new HashMap<>();
   private Optional<String> problem = Optional.empty();
-  Optional<String> thrown = Optional.empty(); // see Races.Report
+  Optional<Located> thrown = Optional.empty(); // see Races.Report
 
   RecordedRun(
       Supplier<NodeProgram> program,
@@ -121,13 +122,13 @@ final class RecordedRun implements SmallCluster.Surroundings {
   }
 
   /** Keeps the first problem, which is the likely cause of any later ones. */
-  private void recordProblem(String reason, String withInput) {
-    problem = problem.or(() -> Optional.of(reason));
+  private void recordProblem(Located reason, Located withInput) {
+    problem = problem.or(() -> Optional.of(reason.text()));
     String input =
         ".\nThe run had %s nodes, and its network lost and reordered messages between them."
             .formatted(NODES);
     if (thrown.isEmpty() && !cluster.hasAskedService()) {
-      thrown = Optional.of(withInput + input);
+      thrown = Optional.of(Located.of(withInput, input));
     }
   }
 
@@ -166,7 +167,7 @@ final class RecordedRun implements SmallCluster.Surroundings {
     return task.sender().startsWith("c") ? Sharing.CLIENTS : Sharing.PEERS;
   }
 
-  private void stopBecause(String reason) {
+  private void stopBecause(Located reason) {
     recordProblem(reason, reason);
     loop.stop();
   }

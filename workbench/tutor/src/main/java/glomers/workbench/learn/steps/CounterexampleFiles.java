@@ -156,11 +156,11 @@ public final class CounterexampleFiles {
   }
 
   /** Writes the page of a run whose messages are in the file of messages. */
-  Path write(Ran ran, Optional<Trace> trace, String title, String command, String due, String came)
+  Path write(Ran ran, Optional<Trace> trace, String title, String command, Opening opening)
       throws IOException {
     Map<String, Object> results = Results.of(ran.outcome(), ran.recording.explanations(), command);
     Map<String, Object> data = RunPage.data(title, ran.recording, results, List.of());
-    data.put("opening", Opening.ofStep(due, came));
+    data.put("opening", opening);
     trace.ifPresent(inside -> data.put("trace", TraceData.of(inside)));
     RunPage.write(page(), data);
     shown = Optional.of(data);

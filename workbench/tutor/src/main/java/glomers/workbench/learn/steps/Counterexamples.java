@@ -6,6 +6,7 @@ import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.learn.steps.CounterexampleFiles.Ran;
 import glomers.workbench.learn.steps.RealRun.Trait;
+import glomers.workbench.page.Opening;
 import glomers.workbench.report.FailureNarrative;
 import glomers.workbench.report.ScenarioText;
 import glomers.workbench.report.SmallestFailure;
@@ -139,7 +140,8 @@ public record Counterexamples(
     String command = subject.command(files.write(example.scenario));
     String expected = StepFailure.expected(found.what(), subject);
     Got got = Got.of(found, run, subject).append(example.figures);
-    Optional<Path> page = page(example.ran, example.trace, command, expected, got);
+    Optional<Path> page =
+        page(example.ran, example.trace, command, Opening.ofStep(expected, got.text(), found));
     List<Finding> others = example.findings.stream().filter(it -> !it.equals(found)).toList();
     StepFailure described =
         new StepFailure(kind, run, expected, got, example.lines, seed, command, page)
@@ -223,7 +225,7 @@ public record Counterexamples(
         lines,
         outcome.scenario().seed(),
         command,
-        page(ran, trace, command, expected, got));
+        page(ran, trace, command, Opening.ofStep(expected, got.text(), failure)));
   }
 
   /**
@@ -251,10 +253,10 @@ public record Counterexamples(
         : Figures.of(outcome).map("\nThe run had %s."::formatted).orElse("");
   }
 
-  private Optional<Path> page(
-      Ran ran, Optional<Trace> trace, String command, String expected, Got got) throws IOException {
+  private Optional<Path> page(Ran ran, Optional<Trace> trace, String command, Opening opening)
+      throws IOException {
     String title = subject.program().name() + ": " + settings(ran.outcome().scenario());
-    return Optional.of(files.write(ran, trace, title, command, expected, got.text()));
+    return Optional.of(files.write(ran, trace, title, command, opening));
   }
 
   /** Describes a scenario's settings, avoiding terms that the learner does not know yet. */

@@ -61,7 +61,7 @@ final class EchoDetector implements HabitCheck.Detector {
     String text =
         "%s sent value %s back to %s, the node it came from: %s"
             .formatted(RECEIVER, value, SENDER, echoes.get(value).text());
-    return Optional.of(new Finding(FindingKind.ECHO, Optional.of(RECEIVER), text));
+    return Optional.of(new Finding(FindingKind.ECHO, Optional.of(RECEIVER), text).withValue(value));
   }
 
   private static boolean carries(Packet packet, long value) {

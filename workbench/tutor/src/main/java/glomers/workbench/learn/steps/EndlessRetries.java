@@ -130,6 +130,6 @@ final class EndlessRetries implements HabitCheck.Detector {
                 link.first.text());
     return isWholeSet
         ? new Finding(FindingKind.ENDLESS_VALUES, text + "\n" + EndlessValues.IF_GOSSIP)
-        : new Finding(FindingKind.NOT_QUIET, text);
+        : new Finding(FindingKind.NOT_QUIET, text).withValue(LAST_VALUE);
   }
 }

@@ -1,5 +1,6 @@
 package glomers.workbench.learn.steps;
 
+import glomers.common.node.LogEntry;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.message.Packet;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -47,9 +47,14 @@ final class EndlessValues implements HabitCheck.Detector {
   private Entry last;
   private Response response; // for a late message that expects a reply; null until there is one
   private long promptNanos = PROMPT_NANOS; // 0 in a simulation, where work takes no time
-  private String decision = ""; // what the library did with that message
-  private String latestDecision = ""; // the same for the message that was handled last
+  private Decision decision = Decision.NONE; // what the library did with that message
+  private Decision latestDecision = Decision.NONE; // the same for the message that was handled last
   private final Map<String, LibraryDecisions> libraries = new TreeMap<>(); // by node
+
+  /** What the library did with a message, as a sentence, and whether it rejected the message. */
+  private record Decision(String text, boolean isRejection) {
+    static final Decision NONE = new Decision("", false);
+  }
 
   EndlessValues(List<String> nodes) {
     this.nodes = nodes;
@@ -84,30 +89,31 @@ final class EndlessValues implements HabitCheck.Detector {
   @Override
   public void handles(String node, Packet packet, Runnable code) {
     promptNanos = 0;
-    latestDecision = "";
+    latestDecision = Decision.NONE;
     code.run();
   }
 
   @Override
-  public void debug(String node, Supplier<String> entry) {
+  public void debug(String node, LogEntry entry) {
     libraries
         .computeIfAbsent(node, any -> new LibraryDecisions())
         .read(entry)
-        .ifPresent(line -> latestDecision = " The library in " + node + " reports: " + line + ".");
+        .map(line -> " The library in " + node + " reports: " + line + ".")
+        .ifPresent(
+            text -> latestDecision = new Decision(text, !(entry instanceof LogEntry.Completed)));
   }
 
-  /** The library logs a refusal at the usual level, among the program's own entries. */
+  /** The library logs a refusal at the usual level. */
   @Override
-  public void logs(String node, String text) {
-    if (text.startsWith("refused a request from ")) {
-      debug(node, () -> text);
+  public void reports(String node, LogEntry entry) {
+    if (entry instanceof LogEntry.Refused) {
+      debug(node, entry);
     }
   }
 
   /** Whether the quoted request failed: it got an error, or the library rejected its reply. */
   private boolean hasFailed() {
-    return (response != null && response.isError())
-        || (!decision.isEmpty() && !decision.contains("the reply completes"));
+    return (response != null && response.isError()) || decision.isRejection;
   }
 
   @Override
@@ -124,7 +130,7 @@ final class EndlessValues implements HabitCheck.Detector {
                 + "%s",
             seconds,
             count / seconds,
-            response == null ? last.packet().text() : response.text() + decision,
+            response == null ? last.packet().text() : response.text() + decision.text,
             hasFailed() ? IF_RETRIES : IF_GOSSIP);
     return Optional.of(new Finding(FindingKind.ENDLESS_VALUES, text));
   }

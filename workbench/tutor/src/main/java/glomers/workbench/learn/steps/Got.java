@@ -3,6 +3,7 @@ package glomers.workbench.learn.steps;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Located;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.program.SourceLines;
 import glomers.workbench.program.SystemUnderTest;
@@ -39,21 +40,20 @@ public record Got(String text, List<SourceLocation> locations, List<SourceLocati
   }
 
   static Got of(Finding failure, Outcome outcome, Subject subject) {
-    List<Got> parts = new ArrayList<>();
-    primaryException(outcome)
-        .ifPresent(it -> parts.add(new Got(it.withQuote(ThrownText.of(it)), it.locations())));
+    List<Located> parts = new ArrayList<>();
+    primaryException(outcome).ifPresent(it -> parts.add(it.withQuote(ThrownText.of(it), ".")));
     // Any exception has already been described, so don't repeat it.
     if (!failure.is(FindingKind.EXCEPTION)) {
-      parts.add(new Got(failure.message(), failure.locations()));
+      parts.add(failure.located());
     }
     for (FindingKind cause : POSSIBLE_CAUSES) {
       outcome.findings().stream()
           .filter(finding -> finding.is(cause) && !failure.is(cause))
           .limit(1)
-          .forEach(finding -> parts.add(new Got(finding.message(), finding.locations())));
+          .forEach(finding -> parts.add(finding.located()));
     }
-    List<SourceLocation> locations = parts.stream().flatMap(it -> it.locations.stream()).toList();
-    List<String> lines = new ArrayList<>(parts.stream().map(Got::text).toList());
+    List<SourceLocation> locations = parts.stream().flatMap(it -> it.locations().stream()).toList();
+    List<String> lines = new ArrayList<>(parts.stream().map(Located::text).toList());
     sourceOf(subject.program()).quote(locations).stream()
         .limit(MAX_QUOTED_LINES)
         .forEach(lines::add);

@@ -1,6 +1,7 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Located;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.text.Line;
 import glomers.workbench.text.Printable;
@@ -95,18 +96,18 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
   }
 
   private static Optional<StepFailure> either(
-      Optional<Interleaving> found, Supplier<Optional<String>> thrown, Subject subject) {
+      Optional<Interleaving> found, Supplier<Optional<Located>> thrown, Subject subject) {
     return found
         .map(it -> interleavingFailure(it, subject))
         .or(() -> thrown.get().map(text -> thrownFailure(text, subject)));
   }
 
-  private static StepFailure thrownFailure(String text, Subject subject) {
-    List<SourceLocation> locations = SourceLocation.findIn(text);
+  private static StepFailure thrownFailure(Located thrown, Subject subject) {
+    List<SourceLocation> locations = thrown.locations();
     List<Line> source = Line.exact(Got.sourceOf(subject.program()).quote(locations));
     return failure(
         FindingKind.THROWS_ON_INPUT,
-        new Got(Printable.text(text, MAX_CHARS), locations),
+        new Got(Printable.text(thrown.text(), MAX_CHARS), locations),
         source,
         subject);
   }

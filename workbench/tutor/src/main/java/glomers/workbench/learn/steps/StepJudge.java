@@ -181,10 +181,7 @@ public record StepJudge(
         .map(operation -> {
           List<?> error = List.copyOf((Collection<?>) operation.error().orElseThrow());
           String node = outcome.scenario().nodeOf(operation.process());
-          return new Finding(
-              FindingKind.REFUSED,
-              Optional.of(node),
-              Refusals.text(node, operation.function(), error.get(0), error.get(1)));
+          return Refusals.finding(node, operation.function(), error.get(0), error.get(1));
         });
   }
 
@@ -215,7 +212,8 @@ public record StepJudge(
     FindingKind lost =
         isAcknowledged(value, outcome) ? FindingKind.LOST : FindingKind.LOST_AFTER_READ;
     String text = "value " + value + " is missing from " + where + (all.size() == 1 ? "" : share);
-    return Optional.of(new Finding(isLost ? lost : FindingKind.NOT_EVERYWHERE, text));
+    return Optional.of(
+        new Finding(isLost ? lost : FindingKind.NOT_EVERYWHERE, text).withValue(value));
   }
 
   private static boolean isAcknowledged(long value, Outcome outcome) {

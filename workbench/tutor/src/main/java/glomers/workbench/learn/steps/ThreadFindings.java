@@ -1,6 +1,7 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Located;
 import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.ProgramException;
@@ -100,14 +101,14 @@ public final class ThreadFindings {
    * Returns an exception that the search of one category met on legal input. The original program
    * must throw it, too, because rewriting may have caused it.
    */
-  Optional<String> thrown(Sharing sharing) {
+  Optional<Located> thrown(Sharing sharing) {
     return awaitSearch(sharing)
         .thrown()
         .flatMap(any -> Interleavings.find(original, sharing).thrown());
   }
 
   /** Like {@link #thrown}, for the race detector's run, in which messages are lost. */
-  Optional<String> thrownUnderFaults() {
+  Optional<Located> thrownUnderFaults() {
     return races.join().thrown().flatMap(any -> Races.find(original).thrown());
   }
 

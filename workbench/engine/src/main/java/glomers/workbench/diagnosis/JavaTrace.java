@@ -1,6 +1,6 @@
-package glomers.workbench.cluster;
+package glomers.workbench.diagnosis;
 
-import glomers.common.node.LogEntry;
+import glomers.workbench.cluster.LoggedException.Thrown;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.guard.ProgramFrames;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  *
  * @param lines the rest of the log, below the line that names the exception
  */
-public record JavaTrace(List<String> lines) {
+record JavaTrace(List<String> lines) {
   private static final Pattern FRAME =
       Pattern.compile("(?U)\\s+at (?:.*/)?([\\w.$]+)\\.([\\w$<>]+)\\((.+?)(?::(\\d+))?\\)");
 
@@ -31,7 +31,7 @@ public record JavaTrace(List<String> lines) {
   private static final int MAX_MESSAGE_LINES = 20;
 
   /** Returns the source location of the innermost frame in the program's own code. */
-  public Optional<SourceLocation> place() {
+  Optional<SourceLocation> place() {
     for (String line : lines.subList(messageLines(), lines.size())) {
       Matcher frame = FRAME.matcher(line);
       if (!frame.matches()) {
@@ -41,7 +41,7 @@ public record JavaTrace(List<String> lines) {
       StackTraceElement[] one = {
         new StackTraceElement(frame.group(1), frame.group(2), frame.group(3), number)
       };
-      Optional<SourceLocation> location = ProgramFrames.lines(one).stream().findFirst();
+      Optional<SourceLocation> location = ProgramFrames.innermostLine(one);
       if (location.isPresent()) {
         return location; // parsing the other frames is slow, and a timer may throw at each tick
       }
@@ -58,11 +58,11 @@ public record JavaTrace(List<String> lines) {
     return !FRAME.matcher(line).matches()
         && !EXCEPTION.matcher(line).matches()
         && !CAUSE.matcher(line).matches()
-        && LogEntry.parse(line).isEmpty();
+        && !LibraryLog.beginsFailure(line);
   }
 
-  /** Describes the root cause, if any, such as {@code NullPointerException at Node.java:12}. */
-  public Optional<String> cause() {
+  /** Returns the root cause, if any, without its message. */
+  Optional<Thrown> cause() {
     // Only the exception's message and its indented frames can precede its cause.
     if (lines.stream()
         .filter(line -> line.isEmpty() || !Character.isWhitespace(line.charAt(0)))
@@ -87,7 +87,6 @@ public record JavaTrace(List<String> lines) {
         break;
       }
     }
-    String at = location.map(line -> " at " + line).orElse("");
-    return name.map(type -> type + at);
+    return name.isPresent() ? Optional.of(new Thrown(name.get(), "", location)) : Optional.empty();
   }
 }
