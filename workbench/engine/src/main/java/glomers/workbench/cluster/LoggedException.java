@@ -1,5 +1,7 @@
 package glomers.workbench.cluster;
 
+import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import glomers.common.node.LogEntry;
 import glomers.common.node.RpcException;
 import glomers.common.protocol.MessageCodec;
@@ -70,14 +72,16 @@ public record LoggedException(
       type = type.substring(Math.max(type.lastIndexOf('.'), type.lastIndexOf('$')) + 1);
     }
 
-    static Thrown of(Throwable thrown) {
+    /** Like a printed stack trace, this leaves out the frames that a cause shares with its wrapper. */
+ static Thrown of(Throwable thrown, StackTraceElement... shared) {
       // The library's own subclass passes for its superclass, as it does in a log.
       Class<?> type =
           thrown instanceof CompletionException ? CompletionException.class : thrown.getClass();
-      return new Thrown(
-          type.getName(),
+      List<StackTraceElement> own = new ArrayList<>(List.of(thrown.getStackTrace()));
+ own.removeAll(List.of(shared));
+ return new Thrown(type.getName(),
           Objects.toString(thrown.getMessage(), "").lines().findFirst().orElse("").strip(),
-          ProgramFrames.innermostLine(thrown.getStackTrace()));
+          ProgramFrames.innermostLine(own.toArray(StackTraceElement[]::new)));
     }
   }
 
@@ -92,7 +96,7 @@ public record LoggedException(
         };
     Optional<Throwable> root =
         Stream.iterate(failure.thrown(), Objects::nonNull, Throwable::getCause)
-            .takeWhile(new HashSet<>()::add) // causes may form a cycle
+            .takeWhile(new LinkedHashSet<>()::add) // causes may form a cycle
             .skip(1)
             .reduce((outer, inner) -> inner);
     return caught(
@@ -101,7 +105,7 @@ public record LoggedException(
         failure instanceof LogEntry.HandlerFailed it ? MessageCodec.text(it.body()) : "",
         failure instanceof LogEntry.TimerFailed timer && timer.wasLast(),
         Thrown.of(failure.thrown()),
-        root.map(Thrown::of));
+        root.map(it -> Thrown.of(it, failure.thrown().getStackTrace())));
   }
 
   /** Returns an exception that our library caught, in a simulation or a process. It has no time. */
