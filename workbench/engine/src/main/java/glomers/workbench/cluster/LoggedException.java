@@ -94,28 +94,22 @@ public record LoggedException(
           case LogEntry.CallbackFailed _ -> Source.CALLBACK;
           case LogEntry.ReplyUnreadable _ -> Source.RPC;
         };
-    Optional<Throwable> root =
-        Stream.iterate(failure.thrown(), Objects::nonNull, Throwable::getCause)
+    List<Thrown> chain = new ArrayList<>(List.of(Thrown.of(failure.thrown())));
+ Stream.iterate(failure.thrown(), Objects::nonNull, Throwable::getCause)
             .takeWhile(new LinkedHashSet<>()::add) // causes may form a cycle
             .skip(1)
-            .reduce((outer, inner) -> inner);
-    return caught(
-        node,
-        source,
-        failure instanceof LogEntry.HandlerFailed it ? MessageCodec.text(it.body()) : "",
-        failure instanceof LogEntry.TimerFailed timer && timer.wasLast(),
-        Thrown.of(failure.thrown()),
-        root.map(it -> Thrown.of(it, failure.thrown().getStackTrace())));
-  }
+            .forEach(cause -> chain.add(Thrown.of(cause, failure.thrown().getStackTrace())));
+ String body = failure instanceof LogEntry.HandlerFailed it ? MessageCodec.text(it.body()) : "";
+ boolean ended = failure instanceof LogEntry.TimerFailed timer && timer.wasLast();
+ return caught(node, source, body, ended, chain); }
 
-  /** Returns an exception that our library caught, in a simulation or a process. It has no time. */
-  public static LoggedException caught(
-      String node,
-      Source source,
-      String message,
-      boolean ended,
-      Thrown thrown,
-      Optional<Thrown> cause) {
+  /**
+   * Returns an exception that our library caught, in a simulation or a process. It has no time.
+   *
+   * @param chain the exception, followed by its causes
+   */
+  public static LoggedException caught(String node, Source source, String message, boolean ended, List<Thrown> chain) {
+    Thrown thrown = chain.getFirst();
     // If the library rejects a record, no line of the program shows why, so its own text must.
     boolean needsReason =
         thrown.type.equals(IllegalArgumentException.class.getSimpleName())
@@ -129,9 +123,14 @@ public record LoggedException(
         thrown.type + (needsReason ? " (" + thrown.reason + ")" : ""),
         thrown.place,
         // A failed RPC is what a callback is given, and not a mistake in the program.
-        cause.filter(it -> !it.type.equals(RpcException.class.getSimpleName())),
+        rootCause(chain).filter(it -> !it.type.equals(RpcException.class.getSimpleName())),
         ended,
         "");
+  }
+
+  /** Returns the last of an exception's causes, which follow it in the chain. */
+  public static Optional<Thrown> rootCause(List<Thrown> chain) {
+    return chain.stream().skip(1).reduce((outer, inner) -> inner);
   }
 
   /** The same exception, thrown at this time. */

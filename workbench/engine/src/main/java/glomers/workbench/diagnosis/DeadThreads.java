@@ -1,5 +1,6 @@
 package glomers.workbench.diagnosis;
 
+import glomers.workbench.cluster.LoggedException.Thrown;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.LoggedException.Source;
 import glomers.workbench.finding.SourceLocation;
@@ -44,25 +45,18 @@ public final class DeadThreads {
   /** Only a Java trace is interpreted, as in a simulation. Any other report is quoted. */
   private static LoggedException exception(String node, Matcher heading, List<String> rest) {
     OptionalLong time = OptionalLong.empty();
-    String name = heading.group("java");
-    if (name != null) {
-      JavaTrace trace = new JavaTrace(rest.subList(1, rest.size()));
-      Optional<SourceLocation> place = trace.place().or(() -> placeOfAnyCause(trace));
-      return new LoggedException(
-          node, time, Source.THREAD, "", name, place, trace.cause(), true, "");
-    }
+    if (heading.group("java") != null) {
+ List<Thrown> chain = JavaTrace.read(rest);
+ Optional<SourceLocation> place = chain.stream().flatMap(it -> it.place().stream()).findFirst();
+ Optional<Thrown> cause = LoggedException.rootCause(chain);
+ return new LoggedException(node, time, Source.THREAD, "", chain.getFirst().type(), place, cause, true, ""); }
     Source source = heading.group("task") == null ? Source.THREAD : Source.TASK;
     String what = heading.group("panic") == null ? "an exception" : "a panic";
     return new LoggedException(
         node, time, source, "", what, Optional.empty(), Optional.empty(), true, quote(rest));
   }
 
-  private static Optional<SourceLocation> placeOfAnyCause(JavaTrace trace) {
-    List<String> own =
-        trace.lines().stream().takeWhile(it -> it.matches("\\s.*|Caused by:.*")).toList();
-    return StackFormat.ownLocations(StackFormat.JVM.frames(String.join("\n", own))).stream()
-        .findFirst();
-  }
+  
 
   /** Quotes a report, which ends with the line after its stack trace, or after its heading. */
   private static String quote(List<String> rest) {

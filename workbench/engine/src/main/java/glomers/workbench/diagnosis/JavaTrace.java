@@ -1,21 +1,22 @@
 package glomers.workbench.diagnosis;
 
 import glomers.workbench.cluster.LoggedException.Thrown;
-import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.guard.ProgramFrames;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The stack trace of a Java exception in a log. Immutable.
- *
- * @param lines the rest of the log, below the line that names the exception
- */
-record JavaTrace(List<String> lines) {
+/** Reads the stack trace of a Java exception in the log of a process. */
+final class JavaTrace {
+  private static final String CAUSED_BY = "Caused by:";
+
+  /** Matches what may precede the name of an exception. */
+  private static final String INTRODUCTION = "^(Caused by:|Exception in thread \"[^\"]*\")\\s*";
+
   private static final Pattern FRAME =
-      Pattern.compile("(?U)\\s+at (?:.*/)?([\\w.$]+)\\.([\\w$<>]+)\\((.+?)(?::(\\d+))?\\)");
+      Pattern.compile("(?U)\\s+at (?:.*/)?([\\w.$]+)\\.([\\w$<>]+)\\((.+?)(?::(\\d{1,9}))?\\)");
 
   /**
    * Matches the first line of an exception. A class name without a package does not match, because
@@ -24,69 +25,44 @@ record JavaTrace(List<String> lines) {
   private static final Pattern EXCEPTION =
       Pattern.compile("(?U)Exception in thread .*|\\w+\\.[\\w.$]*(Error|Exception)\\b.*");
 
-  private static final Pattern CAUSE =
-      Pattern.compile("(?U)Caused by:(?: (?:[\\w.$]*[.$])?(?<name>\\w+))?.*");
-
   /** The maximum number of continuation lines in an exception's message. */
   private static final int MAX_MESSAGE_LINES = 20;
 
-  /** Returns the source location of the innermost frame in the program's own code. */
-  Optional<SourceLocation> place() {
-    for (String line : lines.subList(messageLines(), lines.size())) {
-      Matcher frame = FRAME.matcher(line);
-      if (!frame.matches()) {
-        break;
-      }
-      int number = frame.group(4) == null ? -1 : Integer.parseInt(frame.group(4));
-      StackTraceElement[] one = {
-        new StackTraceElement(frame.group(1), frame.group(2), frame.group(3), number)
-      };
-      Optional<SourceLocation> location = ProgramFrames.innermostLine(one);
-      if (location.isPresent()) {
-        return location; // parsing the other frames is slow, and a timer may throw at each tick
-      }
-    }
-    return Optional.empty();
-  }
+  private JavaTrace() {}
 
-  /** Counts the leading lines that continue the exception's message. */
-  private int messageLines() {
-    return (int) lines.stream().limit(MAX_MESSAGE_LINES).takeWhile(JavaTrace::isMessage).count();
+  /** Returns the exception that the first line names, followed by its causes. */
+  static List<Thrown> read(List<String> lines) {
+    List<Thrown> chain = new ArrayList<>();
+    int next = 0;
+    do {
+      String[] heading = lines.get(next++).replaceFirst(INTRODUCTION, "").split(":", 2);
+      List<String> below = lines.subList(next, lines.size());
+      next += (int) below.stream().limit(MAX_MESSAGE_LINES).takeWhile(JavaTrace::isMessage).count();
+      List<String> indented =
+          lines.subList(next, lines.size()).stream().takeWhile(it -> it.matches("\\s.*")).toList();
+      next += indented.size();
+      String reason = heading.length > 1 ? heading[1].strip() : "";
+ chain.add(new Thrown(heading[0], reason, ProgramFrames.innermostLine(stack(indented))));
+    } while (next < lines.size() && lines.get(next).startsWith(CAUSED_BY));
+    return chain;
   }
 
   private static boolean isMessage(String line) {
     return !FRAME.matcher(line).matches()
         && !EXCEPTION.matcher(line).matches()
-        && !CAUSE.matcher(line).matches()
+        && !line.startsWith(CAUSED_BY)
         && !LibraryLog.beginsFailure(line);
   }
 
-  /** Returns the root cause, if any, without its message. */
-  Optional<Thrown> cause() {
-    // Only the exception's message and its indented frames can precede its cause.
-    if (lines.stream()
-        .filter(line -> line.isEmpty() || !Character.isWhitespace(line.charAt(0)))
-        .limit(MAX_MESSAGE_LINES + 1)
-        .noneMatch(line -> line.startsWith("Caused by:"))) {
-      return Optional.empty(); // much quicker than the patterns below
-    }
-    Optional<String> name = Optional.empty();
-    Optional<SourceLocation> location = Optional.empty();
-    int messageEnd = MAX_MESSAGE_LINES;
-    for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i);
-      Matcher cause = CAUSE.matcher(line);
-      if (cause.matches()) {
-        name = Optional.ofNullable(cause.group("name"));
-        location = Optional.empty();
-        messageEnd = i + MAX_MESSAGE_LINES;
-      } else if (i < messageEnd && FRAME.matcher(line).matches()) {
-        location = new JavaTrace(lines.subList(i, lines.size())).place();
-        messageEnd = i;
-      } else if (!line.matches("\\s.*") && (i >= messageEnd || EXCEPTION.matcher(line).matches())) {
-        break;
-      }
-    }
-    return name.isPresent() ? Optional.of(new Thrown(name.get(), "", location)) : Optional.empty();
+  /** Returns the leading frames. Those of suppressed exceptions follow them. */
+  private static StackTraceElement[] stack(List<String> lines) {
+    return lines.stream()
+        .map(FRAME::matcher)
+        .takeWhile(Matcher::matches)
+        .map(it -> {
+          int line = Integer.parseInt(Objects.toString(it.group(4), "-1"));
+          return new StackTraceElement(it.group(1), it.group(2), it.group(3), line);
+        })
+        .toArray(StackTraceElement[]::new);
   }
 }

@@ -1,5 +1,7 @@
 package glomers.workbench.diagnosis;
 
+import glomers.workbench.cluster.LoggedException.Thrown;
+import java.util.Objects;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.LoggedException.Source;
 import java.util.ArrayList;
@@ -38,18 +40,10 @@ final class LibraryLog {
     for (int i = 0; i + 1 < log.size(); i++) {
       Matcher heading = FAILURE.matcher(log.get(i));
       if (heading.matches()) {
-        Source source = source(heading);
-        String[] thrown = log.get(i + 1).split(":", 2);
-        JavaTrace trace = new JavaTrace(log.subList(i + 2, log.size()));
-        exceptions.add(
-            LoggedException.caught(
-                node,
-                source,
-                source == Source.HANDLER ? heading.group("body") : "",
-                heading.group("last") != null,
-                new LoggedException.Thrown(
-                    thrown[0], thrown.length > 1 ? thrown[1].strip() : "", trace.place()),
-                trace.cause()));
+        String body = Objects.toString(heading.group("body"), "");
+ boolean ended = heading.group("last") != null;
+ List<Thrown> chain = JavaTrace.read(log.subList(i + 1, log.size()));
+ exceptions.add(LoggedException.caught(node, source(heading), body, ended, chain));
       }
     }
     return exceptions;

@@ -1,5 +1,6 @@
 package glomers.workbench.history;
 
+import java.util.Optional;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.network.InjectedFault;
 import java.util.List;
@@ -22,7 +23,7 @@ public record Failures(IntFunction<String> nodeOf, Crashes crashes) {
 
   /** Whether an operation failed although its node was up all the time. */
   public boolean isNotDueToCrash(Operation invocation, Operation end) {
-    return of(invocation, end).equals(end.failure());
+    return crash(invocation, end).isEmpty();
   }
 
   /**
@@ -30,22 +31,20 @@ public record Failures(IntFunction<String> nodeOf, Crashes crashes) {
    * down".
    */
   public String of(Operation invocation, Operation end) {
-    if (!end.timedOut()) {
-      return end.failure();
+ return crash(invocation, end).orElseGet(end::failure); }
+
+ private Optional<String> crash(Operation invocation, Operation end) { if (!end.timedOut()) { return Optional.empty();
     }
     long invokedAt = invocation.time();
     String node = nodeOf.apply(end.process());
     for (InjectedFault crash : crashes.of(node)) {
       if (crash.begin() < invokedAt && invokedAt < crash.endFor(node)) {
-        return "was down";
+        return Optional.of("was down");
       }
       if (crash.begin() == invokedAt) {
-        return "crashed when the request arrived";
+        return Optional.of("crashed when the request arrived");
       }
       if (invokedAt < crash.begin() && crash.begin() < end.time()) {
-        return "did not reply before it crashed";
-      }
-    }
-    return end.failure();
+        return Optional.of("did not reply before it crashed"); } } return Optional.empty();
   }
 }

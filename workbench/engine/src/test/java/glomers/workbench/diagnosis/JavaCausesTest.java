@@ -33,10 +33,10 @@ class JavaCausesTest {
 
   @Test
   void the_search_for_a_cause_does_not_read_the_rest_of_the_log() {
-    List<String> log = new ArrayList<>(WRAPPER.repeat(50).lines().skip(1).toList());
+    List<String> log = new ArrayList<>(WRAPPER.repeat(50).lines().toList());
     log.add(null); // reading this far throws
 
-    assertThat(new JavaTrace(log).cause()).isEmpty();
+    assertThat(JavaTrace.read(log)).hasSize(1);
   }
 
   @Test
