@@ -3,7 +3,6 @@ package glomers.common.io;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -13,13 +12,10 @@ import java.util.Optional;
 public final class LineReader {
   private final InputStream in;
   private final int maxLineBytes;
+  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private final byte[] buffer = new byte[64 * 1024]; // a pipe holds no more
   private int position; // where the next line begins, or continues
-  private int searched; // there is no newline from position to here
   private int limit; // where the bytes that were read end
-
-  /** The start of a line that continues in the buffer. */
-  private volatile ByteArrayOutputStream start = new ByteArrayOutputStream();
 
   public LineReader(InputStream in, int maxLineBytes) {
     this.in = in;
@@ -31,51 +27,30 @@ public final class LineReader {
    * this is the first {@code maxLineBytes + 1} bytes. Bytes after the last newline are a line, too.
    */
   public Optional<byte[]> next() throws IOException {
-    while (!ready()) {
-      keepStart();
-      limit = Math.max(0, in.read(buffer));
-      position = 0;
-      searched = 0;
-      if (limit == 0) {
-        return start.size() == 0 ? Optional.empty() : Optional.of(takeStart());
+    while (limit >= 0) {
+      int end = position;
+      while (end < limit && buffer[end] != '\n') {
+        end++;
       }
+      line.write(buffer, position, Math.min(end - position, maxLineBytes + 1 - line.size()));
+      if (end < limit) {
+        position = end + 1;
+        return Optional.of(takeLine());
+      }
+      limit = in.read(buffer);
+      position = 0;
     }
-    byte[] line;
-    if (start.size() == 0) {
-      int end = Math.min(searched, position + maxLineBytes + 1);
-      line = Arrays.copyOfRange(buffer, position, end);
-    } else {
-      keepStart();
-      line = takeStart();
-    }
-    searched++;
-    position = searched;
-    return Optional.of(line);
-  }
-
-  /** Whether the end of a line is in the buffer, so that {@link #next} does not block. */
-  public boolean ready() {
-    int i = searched; // a local variable, because this loop visits every byte
-    while (i < limit && buffer[i] != '\n') {
-      i++;
-    }
-    searched = i;
-    return i < limit;
+    return line.size() == 0 ? Optional.empty() : Optional.of(takeLine());
   }
 
   /** The start of a line whose newline has not arrived yet. Any thread may call it. */
   public byte[] unfinished() {
-    return start.toByteArray();
+    return line.toByteArray();
   }
 
-  private void keepStart() {
-    int room = maxLineBytes + 1 - start.size();
-    start.write(buffer, position, Math.min(searched - position, room));
-  }
-
-  private byte[] takeStart() {
-    byte[] line = start.toByteArray();
-    start = new ByteArrayOutputStream();
-    return line;
+  private byte[] takeLine() {
+    byte[] whole = line.toByteArray();
+    line.reset();
+    return whole;
   }
 }

@@ -25,13 +25,7 @@ final class ProcessEnvironment implements Environment {
   private DiskFile disk; // null until the program asks for its disk
   private final RandomGenerator random = new Random(); // thread-safe, unlike most generators
   private final ScheduledThreadPoolExecutor timers =
-      new ScheduledThreadPoolExecutor(
-          1,
-          task -> {
-            Thread thread = new Thread(task, "timers");
-            thread.setDaemon(true);
-            return thread;
-          });
+      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name("timers").daemon().factory());
 
   ProcessEnvironment(MessageCodec codec, LineWriter out, PrintStream log) {
     this.codec = codec;

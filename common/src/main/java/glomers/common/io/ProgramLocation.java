@@ -2,6 +2,7 @@ package glomers.common.io;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the line of a program's own code that a thread is running or waiting in. */
 final class ProgramLocation {
@@ -16,25 +17,11 @@ final class ProgramLocation {
    * because the monitor's owner is the one that holds things up.
    */
   static Optional<String> ofAny(List<Thread> threads) {
-    Optional<String> blocked = Optional.empty();
-    for (Thread thread : threads) {
-      Optional<String> location = of(thread);
-      if (location.isPresent()) {
-        if (thread.getState() != Thread.State.BLOCKED) {
-          return location;
-        }
-        blocked = location;
-      }
-    }
-    return blocked;
-  }
-
-  private static Optional<String> of(Thread thread) {
-    for (StackTraceElement frame : thread.getStackTrace()) {
-      if (frame.getLineNumber() > 0 && !frame.getClassName().matches(LIBRARIES)) {
-        return Optional.of(frame.getFileName() + ":" + frame.getLineNumber());
-      }
-    }
-    return Optional.empty();
+    Stream<Thread> unblocked = threads.stream().filter(it -> it.getState() != Thread.State.BLOCKED);
+    return Stream.concat(unblocked, threads.stream())
+        .flatMap(thread -> Stream.of(thread.getStackTrace()))
+        .filter(frame -> frame.getLineNumber() > 0 && !frame.getClassName().matches(LIBRARIES))
+        .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+        .findFirst();
   }
 }

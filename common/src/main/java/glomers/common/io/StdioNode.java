@@ -32,10 +32,10 @@ public final class StdioNode {
   private static final long SLOW_MILLIS = 600; // the workbench waits a second for this log entry
   private static final long STUCK_MILLIS = 10_000;
   private static final int SHOWN_BYTES = 120; // of a line that is not a message, in the log
-  private static final int STRIPES = Math.max(2, Runtime.getRuntime().availableProcessors());
+  private static final int THREADS = Math.max(2, Runtime.getRuntime().availableProcessors());
 
   private final MessageCodec codec = new MessageCodec();
-  private final StripedExecutor stripes;
+  private final HandlerThreads handlers = new HandlerThreads(THREADS);
   private final PrintStream log;
   private final LineWriter out;
   private final NodeRuntime node;
@@ -54,7 +54,6 @@ public final class StdioNode {
                   "STDOUT can't be written, so no more messages are sent: " + e.getMessage());
               onBrokenOutput.run();
             });
-    this.stripes = new StripedExecutor(STRIPES);
     this.node = new NodeRuntime(new ProcessEnvironment(codec, this.out, log));
   }
 
@@ -75,8 +74,8 @@ public final class StdioNode {
 
   /**
    * Runs the program until its input ends, and returns the exit status. The two limits apply after
-   * that end, to the time since a handler last finished. Time in which a handler waits to write a
-   * message does not count.
+   * that end, to the time since a handler last finished. Time in which the output is full does not
+   * count, because its reader may have paused.
    *
    * @param slowMillis when to log where a handler is
    * @param stuckMillis when to give up
@@ -113,53 +112,43 @@ public final class StdioNode {
   private void readAll(InputStream in) throws IOException {
     LineReader lines = new LineReader(in, MessageCodec.MAX_LINE_BYTES);
     long number = 0;
-    Optional<byte[]> line = lines.next();
-    while (line.isPresent()) {
-      number++;
-      receive(number, line.get());
-      if (!lines.ready()) {
-        stripes.handOver(); // the next read may block
-      }
-      line = lines.next();
+    for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
+      receive(++number, line.get());
     }
   }
 
   /** Waits for the handlers and then for their replies, and logs what it gives up on. */
   private void finish(long slowMillis, long stuckMillis) throws InterruptedException {
-    List<Thread> slow = stripes.close(slowMillis, out::isWaitingForRoom);
-    if (!slow.isEmpty()) {
-      log.println("STDIN ended while the node was still handling a message" + location(slow));
+    if (!handlers.finish(slowMillis, out::isFull)) {
+      log.println("STDIN ended while the node was still handling a message" + location());
+      handlers.finish(stuckMillis, out::isFull);
     }
-    List<Thread> stuck = stripes.close(stuckMillis, out::isWaitingForRoom);
-    long unfinished = stripes.unfinished();
+    int unfinished = handlers.unfinished();
     out.close(); // before the log entry, which may block while handlers continue to reply
     if (unfinished > 0) {
       log.printf(
           "the node gave up after %s s without progress%s. Unanswered or unfinished messages: %s%n",
-          stuckMillis / 1000, location(stuck), unfinished);
+          stuckMillis / 1000, location(), unfinished);
     }
   }
 
-  private static String location(List<Thread> threads) {
-    return ProgramLocation.ofAny(threads).map(", at "::concat).orElse("");
+  private String location() {
+    return ProgramLocation.ofAny(handlers.busy()).map(", at "::concat).orElse("");
   }
 
   private void receive(long number, byte[] line) {
     try {
-      receive(codec.decode(line), line.length);
+      Message message = codec.decode(line);
+      if (node.initialized()) {
+        handlers.execute(message.src(), line.length, () -> handle(message));
+      } else {
+        node.receive(message); // on this thread, so that no message overtakes init
+      }
     } catch (MalformedMessageException e) {
       int shown = Math.min(line.length, SHOWN_BYTES);
       String start = new String(line, 0, shown, StandardCharsets.UTF_8).replaceAll("\\p{C}", "?");
       log.println(
           "line " + number + " of STDIN is not a message (" + e.getMessage() + "): " + start);
-    }
-  }
-
-  private void receive(Message message, int bytes) {
-    if (node.initialized()) {
-      stripes.add(message.src(), bytes, () -> handle(message));
-    } else {
-      node.receive(message); // on this thread, so that no message overtakes init
     }
   }
 

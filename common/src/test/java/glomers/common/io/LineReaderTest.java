@@ -43,17 +43,6 @@ class LineReaderTest {
   }
 
   @Test
-  void it_is_ready_while_a_whole_line_is_in_the_buffer() throws IOException {
-    LineReader reader = new LineReader(new Pieces("one\ntwo\nthr", 100), LIMIT);
-    assertThat(reader.ready()).isFalse(); // nothing has been read
-    assertThat(reader.next()).isPresent();
-    assertThat(reader.ready()).isTrue();
-    assertThat(reader.next().orElseThrow()).asString(UTF_8).isEqualTo("two");
-    assertThat(reader.ready()).isFalse(); // the rest of "thr" may be delayed
-    assertThat(reader.next().orElseThrow()).asString(UTF_8).isEqualTo("thr");
-  }
-
-  @Test
   void while_the_rest_of_a_line_is_awaited_its_start_can_be_seen() throws IOException {
     List<String> starts = new ArrayList<>(); // at each read from the stream
     LineReader[] reader = new LineReader[1];

@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,7 +78,7 @@ class StdioNodeTest {
             node.on(
                 Read.class,
                 request -> {
-                  awaitCallOf(StripedExecutor.class, reader, ended);
+                  awaitCallOf(HandlerThreads.class, reader, ended);
                   node.reply(request, new ReadOk(List.of()));
                 });
     OutputStream late =
@@ -135,7 +136,7 @@ class StdioNodeTest {
                 node.reply(request, new ReadOk(List.of()));
               });
         };
-    // The hashes of these two names differ by one, so the senders are in different stripes.
+    // The hashes of these two names differ by one, so the senders get different threads.
     String input =
         INIT
             + text(Message.request("c1", "n0", 1, new Broadcast(7)))
@@ -184,7 +185,7 @@ class StdioNodeTest {
                   while (log.size() == 0) {
                     Thread.yield();
                   }
-                  awaitCallOf(StripedExecutor.class, reader, ended);
+                  awaitCallOf(HandlerThreads.class, reader, ended);
                   node.reply(request, new ReadOk(List.of()));
                 });
     assertThat(run(program, in(INIT + read(1) + read(2)), out, 1, END_MILLIS)).isZero();
@@ -252,20 +253,13 @@ class StdioNodeTest {
         .contains("(StdioNodeTest.java:");
   }
 
-  /** One reply fits into the buffer, but 200 make a handler wait for room. */
+  /** One reply fits into the queue, but 200 make a handler wait for room. */
   @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {1, 200})
-  void a_slow_reader_gets_every_reply(int reads) throws Exception {
+  void a_reader_that_pauses_gets_every_reply(int reads) throws Exception {
     CountDownLatch reading = new CountDownLatch(1);
-    OutputStream slow =
-        new FilterOutputStream(out) {
-          @Override
-          public void write(byte[] bytes, int offset, int length) throws IOException {
-            Threads.await(reading);
-            out.write(bytes, offset, length);
-          }
-        };
+    OutputStream slow = pausedUntil(reading);
     Body large = new Body.Error(ErrorCode.CRASH, "x".repeat(100_000));
     BiConsumer<Node, List<String>> program =
         (node, args) -> node.on(Read.class, request -> node.reply(request, large));
@@ -276,6 +270,55 @@ class StdioNodeTest {
     Threads.join(node);
     assertThat(log.toString(UTF_8)).isEmpty();
     assertThat(out.toString(UTF_8).lines().count()).isEqualTo(1 + reads);
+  }
+
+  /** The output blocks until the node has read all its input, like a pipe that nobody reads. */
+  @Tag("slow")
+  @Test
+  void a_script_that_writes_100000_broadcasts_before_it_reads_gets_every_reply() throws Exception {
+    StringBuilder requests = new StringBuilder(INIT);
+    for (int i = 0; i < 100_000; i++) {
+      requests.append(broadcast(i, i));
+    }
+    CountDownLatch written = new CountDownLatch(1);
+    InputStream input =
+        new FilterInputStream(in(requests.toString())) {
+          @Override
+          public int read(byte[] bytes, int offset, int length) throws IOException {
+            int count = super.read(bytes, offset, length);
+            if (count < 0) {
+              written.countDown();
+            }
+            return count;
+          }
+        };
+    run(StdioNodeTest::collector, input, pausedUntil(written), END_MILLIS, END_MILLIS);
+    assertThat(
+            answers().stream().skip(1).mapToLong(reply -> reply.inReplyTo().getAsLong()).toArray())
+        .isEqualTo(LongStream.range(0, 100_000).toArray());
+  }
+
+  @Test
+  void a_handler_that_sends_endlessly_is_reported_and_given_up() throws InterruptedException {
+    AtomicBoolean ended = new AtomicBoolean();
+    BiConsumer<Node, List<String>> program =
+        (node, args) ->
+            node.on(
+                Read.class,
+                request -> {
+                  while (!ended.get()) {
+                    node.send("n1", new Broadcast(7));
+                  }
+                });
+    OutputStream reader = OutputStream.nullOutputStream();
+    try {
+      Threads.join(Threads.start(() -> run(program, in(INIT + read(1)), reader, 100, 200)));
+    } finally {
+      ended.set(true);
+    }
+    assertThat(log.toString(UTF_8))
+        .startsWith("STDIN ended while the node was still handling a message")
+        .endsWith(". Unanswered or unfinished messages: 1\n");
   }
 
   @Test
@@ -358,13 +401,23 @@ class StdioNodeTest {
     assertThat(ended).isTrue();
   }
 
-  /** Returns while the thread is in a method {@code close} of the class, or after its end. */
+  private OutputStream pausedUntil(CountDownLatch reading) {
+    return new FilterOutputStream(out) {
+      @Override
+      public void write(byte[] bytes, int offset, int length) throws IOException {
+        Threads.await(reading);
+        out.write(bytes, offset, length);
+      }
+    };
+  }
+
+  /** Returns while the thread is in the class's {@code finish} or {@code close}, or has ended. */
   private static void awaitCallOf(Class<?> type, Thread thread, AtomicBoolean ended) {
     while (!ended.get()
         && Stream.of(thread.getStackTrace())
             .noneMatch(frame ->
                 frame.getClassName().equals(type.getName())
-                    && frame.getMethodName().equals("close"))) {
+                    && frame.getMethodName().matches("finish|close"))) {
       Thread.yield();
     }
   }

@@ -13,6 +13,7 @@ final class LineEnds extends FilterInputStream {
   private boolean afterConvertedCr;
   private boolean beginsLine = true;
   private boolean ended;
+  private long lineEnds;
 
   LineEnds(InputStream in) {
     super(in);
@@ -37,6 +38,11 @@ final class LineEnds extends FilterInputStream {
     return ended;
   }
 
+  /** Returns the number of line endings that have been read. */
+  long count() {
+    return lineEnds;
+  }
+
   /** Converts line endings in place, and returns the number of bytes that remain. */
   private int convertInPlace(byte[] bytes, int offset, int count) {
     int kept = 0;
@@ -47,6 +53,7 @@ final class LineEnds extends FilterInputStream {
       if (!completesCrLf) {
         byte written = afterConvertedCr ? (byte) '\n' : next;
         beginsLine = written == '\n';
+        lineEnds += beginsLine ? 1 : 0;
         bytes[offset + kept++] = written;
       }
     }

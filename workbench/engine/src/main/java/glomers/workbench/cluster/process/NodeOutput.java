@@ -91,8 +91,8 @@ final class NodeOutput {
       while (line.isPresent() && !(stdout.hasEnded() && process.wasKilled())) {
         lastLineNanos = System.nanoTime();
         receive(lineCount.incrementAndGet(), line.get());
-        if (!lines.ready()) {
-          arrivals.handOver();
+        if (lineCount.get() >= stdout.count()) {
+          arrivals.handOver(); // no whole line is buffered, so the next read may block
         }
         line = lines.next();
       }
