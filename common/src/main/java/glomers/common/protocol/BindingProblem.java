@@ -28,7 +28,7 @@ final class BindingProblem {
   static String of(JacksonException exception, Unbound body, JavaType record) {
     String name = "body";
     JavaType type = record;
-    Object value = MessageCodec.parse(body);
+    Object value = ObjectReader.read(body);
     String found = "";
     for (Iterator<Reference> path = exception.getPath().iterator(); path.hasNext(); ) {
       Reference step = path.next();

@@ -2,11 +2,10 @@ package glomers.common.protocol;
 
 import glomers.common.protocol.Body.Predefined;
 import java.lang.reflect.RecordComponent;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import tools.jackson.core.JsonGenerator;
 
 /**
  * The fields of each predefined body in JSON: how to read them, and how to write them. A body's
@@ -18,10 +17,6 @@ final class BodyFormat {
 
   /** The predefined types that key-value stores use, too, with the field that only they have. */
   static final Map<String, String> OF_STORES = Map.of("read", "key", "read_ok", "value");
-
-  /** The predefined types for which {@link #read} needs fields. Keep the two in step. */
-  static final Set<String> WITH_FIELDS =
-      Set.of("init", "topology", "broadcast", "read_ok", "error");
 
   private static final ClassValue<String> TYPES =
       new ClassValue<>() {
@@ -57,31 +52,26 @@ final class BodyFormat {
     return new Unbound(type, JsonText.of(fields.values()));
   }
 
-  /** Writes the fields of a predefined body except its {@code type} and ids. */
-  static void write(Predefined body, JsonGenerator json) {
+  /** Appends the fields of a body except its {@code type} and ids, each after a comma. */
+  static void write(Body body, StringBuilder json) {
     if (body instanceof Body.Init init) {
-      json.writeStringProperty("node_id", init.nodeId());
-      strings("node_ids", init.nodeIds(), json);
+      JsonText.appendField("node_id", init.nodeId(), json);
+      JsonText.appendField("node_ids", init.nodeIds(), json);
     } else if (body instanceof Body.Topology topology) {
-      json.writeObjectPropertyStart("topology");
-      topology.topology().forEach((node, neighbours) -> strings(node, neighbours, json));
-      json.writeEndObject();
+      JsonText.appendField("topology", topology.topology(), json);
     } else if (body instanceof Body.Broadcast broadcast) {
-      json.writeNumberProperty("message", broadcast.message());
+      JsonText.appendField("message", broadcast.message(), json);
     } else if (body instanceof Body.ReadOk read) {
-      json.writeArrayPropertyStart("messages");
-      read.messages().forEach(json::writeNumber);
-      json.writeEndArray();
+      JsonText.appendField("messages", read.messages(), json);
     } else if (body instanceof Body.Error error) {
-      json.writeNumberProperty("code", error.code());
-      json.writeStringProperty("text", error.text());
+      JsonText.appendField("code", error.code(), json);
+      JsonText.appendField("text", error.text(), json);
+    } else if (!(body instanceof Predefined)) {
+      String object = new String(RecordMapper.write(body), StandardCharsets.UTF_8);
+      if (object.startsWith("{") && !object.equals("{}")) { // other JSON has no fields
+        json.append(',').append(object.substring(1, object.length() - 1));
+      }
     }
-  }
-
-  private static void strings(String name, List<String> strings, JsonGenerator json) {
-    json.writeArrayPropertyStart(name);
-    strings.forEach(json::writeString);
-    json.writeEndArray();
   }
 
   /** The {@code type} of a body in JSON. */

@@ -1,7 +1,5 @@
 package glomers.common.protocol;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -61,24 +59,21 @@ record Fields(String prefix, Map<String, Object> values) {
   }
 
   /** An object whose values are lists of strings. */
+  @SuppressWarnings("unchecked") // each element is checked
   Map<String, List<String>> stringLists(String name) throws MalformedMessageException {
     String expected = "an object of lists";
-    Map<String, List<String>> lists = new LinkedHashMap<>();
     Map<?, ?> object = get(name, Map.class, expected);
-    for (Map.Entry<?, ?> entry : object.entrySet()) {
-      if (!(entry.getValue() instanceof List<?> list)) {
+    for (Object value : object.values()) {
+      if (!(value instanceof List<?> list)) {
         throw wrong(name, expected);
       }
-      List<String> strings = new ArrayList<>();
       for (Object element : list) {
-        if (!(element instanceof String string)) {
+        if (!(element instanceof String)) {
           throw wrong(name, expected);
         }
-        strings.add(string);
       }
-      lists.put((String) entry.getKey(), strings);
     }
-    return lists;
+    return (Map<String, List<String>>) object;
   }
 
   /** A value as JSON, or its start. */

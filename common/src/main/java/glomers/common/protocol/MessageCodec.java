@@ -1,35 +1,11 @@
 package glomers.common.protocol;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.TokenStreamFactory;
-import tools.jackson.core.json.JsonFactory;
 
 /** Reads and writes messages as JSON, in Maelstrom's protocol. Thread-safe. */
 public final class MessageCodec {
   /** Longest line that is read, in bytes. Longer lines are refused. */
   public static final int MAX_LINE_BYTES = 8 * 1024 * 1024;
-
-  private static final int MAX_DIGITS = 10_000; // far more than any number that is accepted has
-
-  private static final JsonFactory JSON =
-      JsonFactory.builder()
-          // Nothing between two messages of one generator: LineWriter adds the newlines.
-          .rootValueSeparator((String) null)
-          // Messages are in UTF-8: a line is never taken for UTF-16.
-          .disable(TokenStreamFactory.Feature.CHARSET_DETECTION)
-          // A number that is too long for a long makes a malformed request, not a malformed line.
-          .streamReadConstraints(
-              StreamReadConstraints.builder().maxNumberLength(MAX_DIGITS).build())
-          .build();
-
-  private static final MessageCodec SHARED = new MessageCodec();
-
-  private final ThreadLocal<ObjectReader> readers =
-      ThreadLocal.withInitial(() -> new ObjectReader(JSON));
-  private final ThreadLocal<MessageWriter> writers =
-      ThreadLocal.withInitial(() -> new MessageWriter(JSON));
 
   /**
    * Reads one message.
@@ -43,7 +19,7 @@ public final class MessageCodec {
     if (line.length > MAX_LINE_BYTES) {
       throw new MalformedMessageException("longer than " + MAX_LINE_BYTES + " bytes");
     }
-    Fields envelope = new Fields("", readers.get().read(line, 2));
+    Fields envelope = new Fields("", ObjectReader.read(line));
     Fields body = envelope.object("body");
     return new Message(
         envelope.string("src"),
@@ -55,13 +31,16 @@ public final class MessageCodec {
 
   /** Writes one message as JSON in UTF-8, without a newline. */
   public byte[] encode(Message message) {
-    return writers.get().write(message);
+    StringBuilder json = new StringBuilder("{\"src\":").append(JsonText.of(message.src()));
+    JsonText.appendField("dest", message.dest(), json);
+    appendBody(message, json.append(",\"body\":"));
+    return json.append('}').toString().getBytes(StandardCharsets.UTF_8);
   }
 
   /** Reads a body without its message. What is not JSON is {@link Unreadable}. */
   public Body decodeBody(byte[] body) {
     try {
-      return body(new Fields("body.", readers.get().read(body, 1)));
+      return body(new Fields("body.", ObjectReader.read(body)));
     } catch (MalformedMessageException e) {
       return unreadable("", e);
     }
@@ -69,7 +48,7 @@ public final class MessageCodec {
 
   /** Writes only the body of a message, including its ids. */
   public byte[] encodeBody(Message message) {
-    return writers.get().writeBody(message);
+    return appendBody(message, new StringBuilder()).toString().getBytes(StandardCharsets.UTF_8);
   }
 
   /** The {@code type} of a body in JSON. */
@@ -96,8 +75,7 @@ public final class MessageCodec {
       boolean unknown = unreadable.problem().code() == ErrorCode.NOT_SUPPORTED.code();
       return "a message" + type + (unknown ? "" : " (" + unreadable.problem().text() + ")");
     }
-    byte[] json = SHARED.encodeBody(Message.send("", "", body));
-    return Fields.start(new String(json, StandardCharsets.UTF_8));
+    return Fields.start(appendBody(Message.send("", "", body), new StringBuilder()).toString());
   }
 
   /**
@@ -109,16 +87,17 @@ public final class MessageCodec {
   public static Body unbound(Body body) {
     boolean read =
         body instanceof Body.Predefined || body instanceof Unbound || body instanceof Unreadable;
-    return read ? body : SHARED.decodeBody(SHARED.encodeBody(Message.send("", "", body)));
+    MessageCodec codec = new MessageCodec();
+    return read ? body : codec.decodeBody(codec.encodeBody(Message.send("", "", body)));
   }
 
-  /** Converts all fields of a body to Java values, so that an error can quote one of them. */
-  static Map<String, Object> parse(Unbound body) {
-    try {
-      return SHARED.readers.get().read(body.fields().getBytes(StandardCharsets.UTF_8), 0);
-    } catch (MalformedMessageException e) {
-      throw new IllegalArgumentException(e);
-    }
+  private static StringBuilder appendBody(Message message, StringBuilder json) {
+    json.append("{\"type\":").append(JsonText.of(typeOf(message.body())));
+    message.inReplyTo().ifPresent(id -> JsonText.appendField("in_reply_to", id, json));
+    BodyFormat.write(message.body(), json);
+    // The id is the last field, as in Maelstrom's requests.
+    message.msgId().ifPresent(id -> JsonText.appendField("msg_id", id, json));
+    return json.append('}');
   }
 
   private static Body body(Fields fields) {

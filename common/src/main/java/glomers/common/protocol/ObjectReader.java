@@ -1,5 +1,7 @@
 package glomers.common.protocol;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,129 +11,101 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.async.ByteArrayFeeder;
-import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonRecyclerPools;
 
-/**
- * Reads lines of JSON, one object per line. It feeds them all to one parser, because creating a
- * parser costs about as much as reading a line. Not thread-safe.
- */
+/** Reads a JSON object as maps, lists, strings, booleans, longs and nulls. Thread-safe. */
 final class ObjectReader {
-  private final JsonFactory json;
-  private JsonParser parser;
-  private byte[] line;
-  private long lineOffset; // the parser counts from its first line
-  private int bodyDepth;
+  private static final int MAX_DIGITS = 10_000; // far more than any number that is accepted has
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  ObjectReader(JsonFactory json) {
-    this.json = json;
-    this.parser = newParser();
-  }
+  private static final JsonFactory JSON =
+      JsonFactory.builder()
+          // For a short line, sharing names and buffers between parsers costs more than it saves.
+          .disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+          .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
+          // A number that is too long for a long makes a malformed request, not a malformed line.
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxNumberLength(MAX_DIGITS).build())
+          .build();
 
-  /**
-   * The fields of a line's object, as Java values: maps, lists, strings, booleans, null and longs.
-   * Any other number stays {@link JsonText.Raw}. So does a list or object that follows the type in
-   * a program's own message, because only the program's record says what it should become. Of two
-   * converted fields with the same name, the last one counts.
-   *
-   * @param bodyDepth 1 if the line is a body, 2 if it is a message, and 0 to convert everything
-   */
-  Map<String, Object> read(byte[] line, int bodyDepth) throws MalformedMessageException {
-    JsonSyntax.requireUtf8(line);
-    this.line = line;
-    lineOffset = parser.currentLocation().getByteOffset();
-    this.bodyDepth = bodyDepth;
+  private ObjectReader() {}
+
+  /** Returns the fields of a line's object. Of two fields with the same name, the last counts. */
+  static Map<String, Object> read(byte[] line) throws MalformedMessageException {
+    String text;
     try {
-      ByteArrayFeeder feeder = (ByteArrayFeeder) parser.nonBlockingInputFeeder();
-      feeder.feedInput(line, 0, lengthWithoutSpace(line));
+      text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(line)).toString();
+    } catch (CharacterCodingException e) {
+      throw new MalformedMessageException("not valid UTF-8");
+    }
+    try (JsonParser parser = parser(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text)) {
       if (parser.nextToken() == JsonToken.START_OBJECT) {
-        Map<String, Object> fields = object();
-        if (parser.streamReadContext().inRoot() && feeder.needMoreInput()) {
-          return fields; // a whole object, and nothing after it
+        Map<String, Object> fields = object(parser);
+        if (parser.nextToken() == null) {
+          return fields;
         }
       }
     } catch (JacksonException e) {
-      // This parser counts positions from the first line, so another one finds the place.
+      // syntaxError finds the reason, as it does for a line that holds anything but one object.
     }
-    parser = newParser(); // the old one may wait for the rest of the line
-    throw new MalformedMessageException("not a JSON object" + syntaxError(line));
+    throw new MalformedMessageException("not a JSON object" + syntaxError(text));
+  }
+
+  /** Returns the fields of a body, so that an error can quote one of them. */
+  static Object read(Unbound body) {
+    try (JsonParser parser = parser(body.fields())) {
+      return value(parser.nextToken(), parser);
+    }
   }
 
   /** Says where a line is not valid JSON, and why. Empty if the line is another JSON value. */
-  private String syntaxError(byte[] line) {
-    try (JsonParser whole =
-        json.createParser(
-            ObjectReadContext.empty(),
-            new String(line, StandardCharsets.UTF_8).replace('\r', ' '))) {
-      whole.nextToken();
-      whole.skipChildren();
-      return whole.nextToken() == null ? "" : JsonSyntax.secondValue(whole.currentTokenLocation());
+  private static String syntaxError(String line) {
+    try (JsonParser parser = parser(line.replace('\r', ' '))) { // a CR would restart the columns
+      parser.nextToken();
+      parser.skipChildren();
+      return parser.nextToken() == null
+          ? ""
+          : JsonSyntax.secondValue(parser.currentTokenLocation());
     } catch (JacksonException e) {
       return JsonSyntax.describe(e);
     }
   }
 
-  private JsonParser newParser() {
-    return json.createNonBlockingByteArrayParser(ObjectReadContext.empty());
+  private static JsonParser parser(String text) {
+    return JSON.createParser(ObjectReadContext.empty(), text.toCharArray());
   }
 
-  private Map<String, Object> object() {
+  private static Map<String, Object> object(JsonParser parser) {
     Map<String, Object> object = new LinkedHashMap<>();
-    boolean isBody = parser.streamReadContext().getNestingDepth() == bodyDepth;
     while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
-      String name = parser.currentName();
-      JsonToken token = parser.nextToken();
-      Object type = isBody && token.isStructStart() ? object.get("type") : null;
-      boolean isOwn = type instanceof String && !BodyFormat.WITH_FIELDS.contains(type);
-      object.put(name, isOwn ? raw() : value(token));
+      object.put(parser.currentName(), value(parser.nextToken(), parser));
     }
     return object;
   }
 
-  /** Skips the list or object that has just begun, and returns its text. */
-  private JsonText.Raw raw() {
-    long before = parser.currentLocation().getByteOffset() - 1;
-    int length = (int) (parser.skipChildren().currentLocation().getByteOffset() - before);
-    // A line that does not begin with ASCII has a byte order mark, which the parser does not count.
-    int byteOrderMark = line[0] < 0 ? 3 : 0;
-    int begin = (int) (before - lineOffset) + byteOrderMark;
-    return new JsonText.Raw(new String(line, begin, length, StandardCharsets.UTF_8));
-  }
-
-  private List<Object> array() {
+  private static List<Object> array(JsonParser parser) {
     List<Object> array = new ArrayList<>();
-    for (JsonToken token = parser.nextToken();
-        token != JsonToken.END_ARRAY;
-        token = parser.nextToken()) {
-      array.add(value(token));
+    while (parser.nextToken() != JsonToken.END_ARRAY) {
+      array.add(value(parser.currentToken(), parser));
     }
     return array;
   }
 
-  private Object value(JsonToken token) {
+  private static Object value(JsonToken token, JsonParser parser) {
     return switch (token) {
-      case START_OBJECT -> object();
-      case START_ARRAY -> array();
+      case START_OBJECT -> object(parser);
+      case START_ARRAY -> array(parser);
       case VALUE_STRING -> parser.getString();
-      case VALUE_TRUE -> true;
-      case VALUE_FALSE -> false;
+      case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
       case VALUE_NULL -> null;
-      case NOT_AVAILABLE ->
-          throw new UnexpectedEndOfInputException(parser, token, "the line ends too early");
       default ->
           switch (parser.getNumberType()) {
             case INT, LONG -> parser.getLongValue();
-            default -> new JsonText.Raw(parser.getString());
+            default -> new JsonText.OtherNumber(parser.getString());
           };
     };
-  }
-
-  private static int lengthWithoutSpace(byte[] line) {
-    int length = line.length;
-    while (length > 0 && " \t\r".indexOf(line[length - 1]) >= 0) {
-      length--;
-    }
-    return length;
   }
 }

@@ -10,8 +10,6 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -61,8 +59,7 @@ public final class RecordMapper {
 
   private static JsonMapper mapper() {
     JsonMapper.Builder mapper =
-        JsonMapper.builder(
-                JsonFactory.builder().recyclerPool(JsonRecyclerPools.threadLocalPool()).build())
+        JsonMapper.builder()
             .propertyNamingStrategy(new SnakeCase())
             .addModule(new SimpleModule().setDeserializerModifier(new OpaqueClassCheck()))
             // The fields in JSON are the record's components, not the results of its other methods.

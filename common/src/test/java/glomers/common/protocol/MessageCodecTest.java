@@ -163,6 +163,14 @@ class MessageCodecTest {
   }
 
   @Test
+  void only_quotes_backslashes_control_characters_and_half_surrogate_pairs_are_escaped() {
+    Body error = new Body.Error(1, "\"\\/\b\f\n\r\t\u001f \u00e9\ud83d\ude00\ud83d");
+    assertThat(codec.encodeBody(Message.send("n0", "n1", error)))
+        .asString(UTF_8)
+        .endsWith(":\"\\\"\\\\/\\b\\f\\n\\r\\t\\u001F \u00e9\ud83d\ude00\\uD83D\"}");
+  }
+
+  @Test
   void half_a_surrogate_pair_can_be_read_and_written() throws Exception {
     // It has no UTF-8, but JSON can escape it: "\ud800" in a request must not stop its answer.
     Message message = Message.reply("n0", "\ud800", 1, new Body.Error(1000, "\udc00 \ud83d"));
@@ -182,8 +190,7 @@ class MessageCodecTest {
   @Test
   void a_body_that_could_not_be_read_is_never_written() {
     Unreadable body = new Unreadable("x", new Body.Error(ErrorCode.NOT_SUPPORTED, "x"));
-    String longName = "n".repeat(20_000); // more than the generator holds back
-    assertThatThrownBy(() -> codec.encode(Message.send(longName, "n1", body)))
+    assertThatThrownBy(() -> codec.encode(Message.send("n0", "n1", body)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("Unreadable is internal and can't be a message type");
     assertThat(new String(codec.encode(Message.send("n0", "n1", new Broadcast(7))), UTF_8))

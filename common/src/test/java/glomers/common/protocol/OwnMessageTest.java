@@ -312,7 +312,6 @@ class OwnMessageTest {
     assertThat(message.body()).isEqualTo(codec.decode(json(line)).body());
   }
 
-  /** One parser reads all lines, so each line is read twice. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -322,22 +321,20 @@ class OwnMessageTest {
         "{'src':'n1','dest':'n0','body':{'type':'gossip','messages':['x'],'messages':[1,2]}}"
       })
   void a_list_is_found_wherever_it_stands_in_the_line(String line) throws Exception {
-    for (int i = 0; i < 2; i++) {
-      assertThat(RecordMapper.read((Unbound) codec.decode(json(line)).body(), Gossip.class))
-          .isEqualTo(new Gossip(List.of(1L, 2L)));
-    }
+    assertThat(RecordMapper.read((Unbound) codec.decode(json(line)).body(), Gossip.class))
+        .isEqualTo(new Gossip(List.of(1L, 2L)));
   }
 
   @Test
-  void a_byte_order_mark_does_not_shift_a_list() {
+  void a_byte_order_mark_is_skipped() {
     assertThat(read("\uFEFF{'type':'gossip','messages':[1,2]}", Gossip.class))
         .isEqualTo(new Gossip(List.of(1L, 2L)));
   }
 
   @Test
-  void the_lists_of_a_programs_own_message_are_not_converted_before_they_are_bound() {
+  void the_fields_of_a_programs_own_message_are_kept_without_white_space() {
     assertThat(codec.decodeBody(json("{'type':'gossip','messages':[1, 2]}")))
-        .isEqualTo(new Unbound("gossip", "{\"messages\":[1, 2]}"));
+        .isEqualTo(new Unbound("gossip", "{\"messages\":[1,2]}"));
   }
 
   private record Bits(BitSet seen) implements Body {}
