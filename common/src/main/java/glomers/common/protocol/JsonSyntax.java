@@ -1,5 +1,8 @@
 package glomers.common.protocol;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
 
@@ -35,5 +38,19 @@ public final class JsonSyntax {
         + reason
             .substring(0, Math.min(reason.length(), MAX_REASON_CHARS))
             .replaceAll("\\p{C}", "?");
+  }
+
+  /** Jackson accepts some malformed UTF-8; a strict decoder accepts none. ASCII needs no check. */
+  public static void requireUtf8(byte[] line) throws MalformedMessageException {
+    for (byte b : line) {
+      if (b < 0) {
+        try {
+          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(line));
+          return;
+        } catch (CharacterCodingException e) {
+          throw new MalformedMessageException("not valid UTF-8");
+        }
+      }
+    }
   }
 }

@@ -1,7 +1,5 @@
 package glomers.common.protocol;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,58 +10,59 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.async.ByteArrayFeeder;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.util.JsonRecyclerPools;
 
 /** Reads a JSON object as maps, lists, strings, booleans, longs and nulls. Thread-safe. */
 final class ObjectReader {
   private static final int MAX_DIGITS = 10_000; // far more than any number that is accepted has
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   private static final JsonFactory JSON =
       JsonFactory.builder()
-          // For a short line, sharing names and buffers between parsers costs more than it saves.
-          .disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
-          .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
           // A number that is too long for a long makes a malformed request, not a malformed line.
           .streamReadConstraints(
               StreamReadConstraints.builder().maxNumberLength(MAX_DIGITS).build())
           .build();
 
+  /** One parser reads all lines of a thread: one for each line makes a new node 15% slower. */
+  private static final ThreadLocal<JsonParser> PARSERS =
+      ThreadLocal.withInitial(
+          () -> JSON.createNonBlockingByteArrayParser(ObjectReadContext.empty()));
+
   private ObjectReader() {}
 
   /** Returns the fields of a line's object. Of two fields with the same name, the last counts. */
   static Map<String, Object> read(byte[] line) throws MalformedMessageException {
-    String text;
+    JsonSyntax.requireUtf8(line);
+    JsonParser parser = PARSERS.get();
     try {
-      text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(line)).toString();
-    } catch (CharacterCodingException e) {
-      throw new MalformedMessageException("not valid UTF-8");
-    }
-    try (JsonParser parser = parser(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text)) {
+      ByteArrayFeeder feeder = (ByteArrayFeeder) parser.nonBlockingInputFeeder();
+      feeder.feedInput(line, 0, lengthWithoutSpace(line));
       if (parser.nextToken() == JsonToken.START_OBJECT) {
         Map<String, Object> fields = object(parser);
-        if (parser.nextToken() == null) {
-          return fields;
+        if (parser.streamReadContext().inRoot() && feeder.needMoreInput()) {
+          return fields; // a whole object, and nothing after it
         }
       }
     } catch (JacksonException e) {
-      // syntaxError finds the reason, as it does for a line that holds anything but one object.
+      // This parser counts positions from the first line, so another one finds the place.
     }
-    throw new MalformedMessageException("not a JSON object" + syntaxError(text));
+    PARSERS.remove(); // the parser may wait for the rest of the line
+    throw new MalformedMessageException("not a JSON object" + syntaxError(line));
   }
 
   /** Returns the fields of a body, so that an error can quote one of them. */
   static Object read(Unbound body) {
-    try (JsonParser parser = parser(body.fields())) {
+    try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), body.fields())) {
       return value(parser.nextToken(), parser);
     }
   }
 
   /** Says where a line is not valid JSON, and why. Empty if the line is another JSON value. */
-  private static String syntaxError(String line) {
-    try (JsonParser parser = parser(line.replace('\r', ' '))) { // a CR would restart the columns
+  private static String syntaxError(byte[] line) {
+    String text = new String(line, StandardCharsets.UTF_8).replace('\r', ' ');
+    try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), text)) {
       parser.nextToken();
       parser.skipChildren();
       return parser.nextToken() == null
@@ -72,10 +71,6 @@ final class ObjectReader {
     } catch (JacksonException e) {
       return JsonSyntax.describe(e);
     }
-  }
-
-  private static JsonParser parser(String text) {
-    return JSON.createParser(ObjectReadContext.empty(), text.toCharArray());
   }
 
   private static Map<String, Object> object(JsonParser parser) {
@@ -88,8 +83,8 @@ final class ObjectReader {
 
   private static List<Object> array(JsonParser parser) {
     List<Object> array = new ArrayList<>();
-    while (parser.nextToken() != JsonToken.END_ARRAY) {
-      array.add(value(parser.currentToken(), parser));
+    for (JsonToken it = parser.nextToken(); it != JsonToken.END_ARRAY; it = parser.nextToken()) {
+      array.add(value(it, parser));
     }
     return array;
   }
@@ -101,11 +96,20 @@ final class ObjectReader {
       case VALUE_STRING -> parser.getString();
       case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
       case VALUE_NULL -> null;
+      case NOT_AVAILABLE -> throw new UnexpectedEndOfInputException(parser, token, "too short");
       default ->
           switch (parser.getNumberType()) {
             case INT, LONG -> parser.getLongValue();
             default -> new JsonText.OtherNumber(parser.getString());
           };
     };
+  }
+
+  private static int lengthWithoutSpace(byte[] line) {
+    int length = line.length;
+    while (length > 0 && " \t\r".indexOf(line[length - 1]) >= 0) {
+      length--;
+    }
+    return length;
   }
 }

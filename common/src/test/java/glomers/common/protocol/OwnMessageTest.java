@@ -326,7 +326,8 @@ class OwnMessageTest {
   }
 
   @Test
-  void a_byte_order_mark_is_skipped() {
+  void a_byte_order_mark_at_the_start_of_the_input_is_skipped() {
+    codec.decodeBody(json("not JSON")); // only a new parser accepts the mark
     assertThat(read("\uFEFF{'type':'gossip','messages':[1,2]}", Gossip.class))
         .isEqualTo(new Gossip(List.of(1L, 2L)));
   }

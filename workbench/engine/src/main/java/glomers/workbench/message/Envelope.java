@@ -4,8 +4,6 @@ import glomers.common.protocol.JsonSyntax;
 import glomers.common.protocol.MalformedMessageException;
 import glomers.workbench.scenario.NodeNames;
 import glomers.workbench.text.DeepJson;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
@@ -82,7 +80,7 @@ final class Envelope {
   }
 
   private static Envelope parseStrictly(byte[] line) throws MalformedMessageException {
-    requireUtf8(line);
+    JsonSyntax.requireUtf8(line);
     try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), line)) {
       Envelope envelope = new Envelope(line);
       envelope.read(parser);
@@ -94,20 +92,6 @@ final class Envelope {
       return envelope;
     } catch (JacksonException e) {
       throw new MalformedMessageException(whyNotJson(line, e));
-    }
-  }
-
-  /** Jackson accepts some malformed UTF-8; a strict decoder accepts none. ASCII needs no check. */
-  private static void requireUtf8(byte[] line) throws MalformedMessageException {
-    for (byte b : line) {
-      if (b < 0) {
-        try {
-          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(line));
-          return;
-        } catch (CharacterCodingException e) {
-          throw new MalformedMessageException("not valid UTF-8");
-        }
-      }
     }
   }
 
