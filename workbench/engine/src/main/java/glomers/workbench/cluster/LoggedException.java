@@ -1,7 +1,5 @@
 package glomers.workbench.cluster;
 
-import java.util.LinkedHashSet;
-import java.util.ArrayList;
 import glomers.common.node.LogEntry;
 import glomers.common.node.RpcException;
 import glomers.common.protocol.MessageCodec;
@@ -9,8 +7,9 @@ import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Located;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.guard.ProgramFrames;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,14 +71,17 @@ public record LoggedException(
       type = type.substring(Math.max(type.lastIndexOf('.'), type.lastIndexOf('$')) + 1);
     }
 
-    /** Like a printed stack trace, this leaves out the frames that a cause shares with its wrapper. */
- static Thrown of(Throwable thrown, StackTraceElement... shared) {
+    /**
+     * Like a printed stack trace, this leaves out the frames that a cause shares with its wrapper.
+     */
+    static Thrown of(Throwable thrown, StackTraceElement... shared) {
       // The library's own subclass passes for its superclass, as it does in a log.
       Class<?> type =
           thrown instanceof CompletionException ? CompletionException.class : thrown.getClass();
       List<StackTraceElement> own = new ArrayList<>(List.of(thrown.getStackTrace()));
- own.removeAll(List.of(shared));
- return new Thrown(type.getName(),
+      own.removeAll(List.of(shared));
+      return new Thrown(
+          type.getName(),
           Objects.toString(thrown.getMessage(), "").lines().findFirst().orElse("").strip(),
           ProgramFrames.innermostLine(own.toArray(StackTraceElement[]::new)));
     }
@@ -95,20 +97,22 @@ public record LoggedException(
           case LogEntry.ReplyUnreadable _ -> Source.RPC;
         };
     List<Thrown> chain = new ArrayList<>(List.of(Thrown.of(failure.thrown())));
- Stream.iterate(failure.thrown(), Objects::nonNull, Throwable::getCause)
-            .takeWhile(new LinkedHashSet<>()::add) // causes may form a cycle
-            .skip(1)
-            .forEach(cause -> chain.add(Thrown.of(cause, failure.thrown().getStackTrace())));
- String body = failure instanceof LogEntry.HandlerFailed it ? MessageCodec.text(it.body()) : "";
- boolean ended = failure instanceof LogEntry.TimerFailed timer && timer.wasLast();
- return caught(node, source, body, ended, chain); }
+    Stream.iterate(failure.thrown(), Objects::nonNull, Throwable::getCause)
+        .takeWhile(new LinkedHashSet<>()::add) // causes may form a cycle
+        .skip(1)
+        .forEach(cause -> chain.add(Thrown.of(cause, failure.thrown().getStackTrace())));
+    String body = failure instanceof LogEntry.HandlerFailed it ? MessageCodec.text(it.body()) : "";
+    boolean ended = failure instanceof LogEntry.TimerFailed timer && timer.wasLast();
+    return caught(node, source, body, ended, chain);
+  }
 
   /**
    * Returns an exception that our library caught, in a simulation or a process. It has no time.
    *
    * @param chain the exception, followed by its causes
    */
-  public static LoggedException caught(String node, Source source, String message, boolean ended, List<Thrown> chain) {
+  public static LoggedException caught(
+      String node, Source source, String message, boolean ended, List<Thrown> chain) {
     Thrown thrown = chain.getFirst();
     // If the library rejects a record, no line of the program shows why, so its own text must.
     boolean needsReason =

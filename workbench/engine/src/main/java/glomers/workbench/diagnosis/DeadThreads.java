@@ -1,8 +1,8 @@
 package glomers.workbench.diagnosis;
 
-import glomers.workbench.cluster.LoggedException.Thrown;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.LoggedException.Source;
+import glomers.workbench.cluster.LoggedException.Thrown;
 import glomers.workbench.finding.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,17 +46,18 @@ public final class DeadThreads {
   private static LoggedException exception(String node, Matcher heading, List<String> rest) {
     OptionalLong time = OptionalLong.empty();
     if (heading.group("java") != null) {
- List<Thrown> chain = JavaTrace.read(rest);
- Optional<SourceLocation> place = chain.stream().flatMap(it -> it.place().stream()).findFirst();
- Optional<Thrown> cause = LoggedException.rootCause(chain);
- return new LoggedException(node, time, Source.THREAD, "", chain.getFirst().type(), place, cause, true, ""); }
+      List<Thrown> chain = JavaTrace.read(rest);
+      Optional<SourceLocation> place =
+          chain.stream().flatMap(it -> it.place().stream()).findFirst();
+      Optional<Thrown> cause = LoggedException.rootCause(chain);
+      return new LoggedException(
+          node, time, Source.THREAD, "", chain.getFirst().type(), place, cause, true, "");
+    }
     Source source = heading.group("task") == null ? Source.THREAD : Source.TASK;
     String what = heading.group("panic") == null ? "an exception" : "a panic";
     return new LoggedException(
         node, time, source, "", what, Optional.empty(), Optional.empty(), true, quote(rest));
   }
-
-  
 
   /** Quotes a report, which ends with the line after its stack trace, or after its heading. */
   private static String quote(List<String> rest) {

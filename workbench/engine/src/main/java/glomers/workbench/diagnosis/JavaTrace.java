@@ -42,7 +42,7 @@ final class JavaTrace {
           lines.subList(next, lines.size()).stream().takeWhile(it -> it.matches("\\s.*")).toList();
       next += indented.size();
       String reason = heading.length > 1 ? heading[1].strip() : "";
- chain.add(new Thrown(heading[0], reason, ProgramFrames.innermostLine(stack(indented))));
+      chain.add(new Thrown(heading[0], reason, ProgramFrames.innermostLine(stack(indented))));
     } while (next < lines.size() && lines.get(next).startsWith(CAUSED_BY));
     return chain;
   }

@@ -1,11 +1,11 @@
 package glomers.workbench.diagnosis;
 
-import glomers.workbench.cluster.LoggedException.Thrown;
-import java.util.Objects;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.LoggedException.Source;
+import glomers.workbench.cluster.LoggedException.Thrown;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -41,9 +41,9 @@ final class LibraryLog {
       Matcher heading = FAILURE.matcher(log.get(i));
       if (heading.matches()) {
         String body = Objects.toString(heading.group("body"), "");
- boolean ended = heading.group("last") != null;
- List<Thrown> chain = JavaTrace.read(log.subList(i + 1, log.size()));
- exceptions.add(LoggedException.caught(node, source(heading), body, ended, chain));
+        boolean ended = heading.group("last") != null;
+        List<Thrown> chain = JavaTrace.read(log.subList(i + 1, log.size()));
+        exceptions.add(LoggedException.caught(node, source(heading), body, ended, chain));
       }
     }
     return exceptions;

@@ -1,9 +1,9 @@
 package glomers.workbench.history;
 
-import java.util.Optional;
 import glomers.workbench.network.Crashes;
 import glomers.workbench.network.InjectedFault;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
@@ -31,9 +31,12 @@ public record Failures(IntFunction<String> nodeOf, Crashes crashes) {
    * down".
    */
   public String of(Operation invocation, Operation end) {
- return crash(invocation, end).orElseGet(end::failure); }
+    return crash(invocation, end).orElseGet(end::failure);
+  }
 
- private Optional<String> crash(Operation invocation, Operation end) { if (!end.timedOut()) { return Optional.empty();
+  private Optional<String> crash(Operation invocation, Operation end) {
+    if (!end.timedOut()) {
+      return Optional.empty();
     }
     long invokedAt = invocation.time();
     String node = nodeOf.apply(end.process());
@@ -45,6 +48,9 @@ public record Failures(IntFunction<String> nodeOf, Crashes crashes) {
         return Optional.of("crashed when the request arrived");
       }
       if (invokedAt < crash.begin() && crash.begin() < end.time()) {
-        return Optional.of("did not reply before it crashed"); } } return Optional.empty();
+        return Optional.of("did not reply before it crashed");
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -22,7 +22,7 @@ class LibraryLogTest {
         new LogEntry.TimerFailed(true, plain),
         new LogEntry.TimerFailed(false, wrapped),
         new LogEntry.CallbackFailed(wrapped),
- new LogEntry.CallbackFailed(at(7, new Error(at(7, new ArithmeticException())))),
+        new LogEntry.CallbackFailed(at(7, new Error(at(7, new ArithmeticException())))),
         new LogEntry.ReplyUnreadable("n1", rejection()));
   }
 

@@ -132,7 +132,8 @@ public record StepJudge(
   /** Adds that a later step will fail. That is not true of a habit, which never fails a step. */
   private Finding announced(Finding finding) {
     FindingKind kind = finding.what();
-    return finding.withMessage("%s. A later step, in challenge %s, expects %s"
+    return finding.withMessage(
+        "%s. A later step, in challenge %s, expects %s"
             .formatted(finding.message(), later.get(kind).id(), kind.due()));
   }
 
