@@ -7,7 +7,6 @@ import glomers.common.protocol.ErrorCode;
 import glomers.common.protocol.Message;
 import glomers.common.protocol.MessageCodec;
 import glomers.common.protocol.Unreadable;
-import glomers.workbench.message.ErrorCodes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -48,12 +47,12 @@ class ProtocolPageTest {
     List<MatchResult> rows = CODE.matcher(page.text()).results().toList();
     assertThat(rows).hasSize(5);
     for (MatchResult row : rows) {
-      ErrorCode code = ErrorCodes.of(Integer.parseInt(row.group(1))).orElseThrow();
+      ErrorCode code = ErrorCode.of(Integer.parseInt(row.group(1))).orElseThrow();
       assertThat(row.group(2) + " " + row.group(3))
           .as(page.place(page.lineAt(row.start())))
           .isEqualTo(
               code.name().toLowerCase(Locale.ROOT).replace('_', '-')
-                  + (ErrorCodes.isDefinite(code) ? " yes" : " no"));
+                  + (code.definite() ? " yes" : " no"));
     }
   }
 

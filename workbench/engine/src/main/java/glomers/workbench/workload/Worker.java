@@ -5,7 +5,6 @@ import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.Read;
 import glomers.common.protocol.ErrorCode;
 import glomers.workbench.finding.FindingListener;
-import glomers.workbench.message.ErrorCodes;
 import glomers.workbench.message.Packet;
 import glomers.workbench.workload.Client.Reply;
 import java.util.LinkedHashSet;
@@ -123,7 +122,7 @@ public final class Worker {
    */
   private void refused(String function, Optional<Long> value, Reply.Refusal refusal) {
     Optional<ErrorCode> code =
-        refusal.code().isPresent() ? ErrorCodes.of(refusal.code().getAsInt()) : Optional.empty();
+        refusal.code().isPresent() ? ErrorCode.of(refusal.code().getAsInt()) : Optional.empty();
     String unknown =
         refusal.code().isPresent()
             ? OperationRecorder.UNNAMED_ERROR + refusal.code().getAsInt()
@@ -131,7 +130,7 @@ public final class Worker {
     String name =
         code.map(known -> known.name().toLowerCase(Locale.ROOT).replace('_', '-')).orElse(unknown);
     List<String> error = List.of(name, refusal.text());
-    if (function.equals(OperationRecorder.READ) || code.map(ErrorCodes::isDefinite).orElse(false)) {
+    if (function.equals(OperationRecorder.READ) || code.map(ErrorCode::definite).orElse(false)) {
       endFailed(function, value, error);
     } else {
       endUnknown(function, value, error);

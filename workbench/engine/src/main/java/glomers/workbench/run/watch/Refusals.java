@@ -8,7 +8,6 @@ import glomers.workbench.finding.FindingListener;
 import glomers.workbench.finding.Located;
 import glomers.workbench.history.Operation;
 import glomers.workbench.loop.EventLoop;
-import glomers.workbench.message.ErrorCodes;
 import glomers.workbench.message.Packet;
 import glomers.workbench.scenario.NodeNames;
 import glomers.workbench.text.Printable;
@@ -60,7 +59,7 @@ public final class Refusals implements Watcher {
     if (packet.isReply() && packet.body() instanceof Body.Error error) {
       String operation = lastRequestTypeByClient.getOrDefault(packet.dest(), "");
       Optional<String> name =
-          ErrorCodes.of(error.code()).map(Refusals::name).filter(FATAL::contains);
+          ErrorCode.of(error.code()).map(Refusals::name).filter(FATAL::contains);
       if (name.isPresent() && Set.of(Operation.BROADCAST, Operation.READ).contains(operation)) {
         Finding refusal = finding(node, operation, name.get(), error.text());
         loop.after(DELIVERY_NANOS, () -> listener.add(refusal));
