@@ -1,11 +1,11 @@
 package glomers.workbench.diagnosis;
 
 import glomers.workbench.cluster.LoggedException.Thrown;
-import glomers.workbench.guard.ProgramFrames;
+import glomers.workbench.finding.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.regex.Matcher;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Reads the stack trace of a Java exception in the log of a process. */
@@ -15,8 +15,8 @@ final class JavaTrace {
   /** Matches what may precede the name of an exception. */
   private static final String INTRODUCTION = "^(Caused by:|Exception in thread \"[^\"]*\")\\s*";
 
-  private static final Pattern FRAME =
-      Pattern.compile("(?U)\\s+at (?:.*/)?([\\w.$]+)\\.([\\w$<>]+)\\((.+?)(?::(\\d{1,9}))?\\)");
+  private static final Predicate<String> IS_FRAME =
+      Pattern.compile("\\s+at .*\\)").asMatchPredicate();
 
   /**
    * Matches the first line of an exception. A class name without a package does not match, because
@@ -42,27 +42,21 @@ final class JavaTrace {
           lines.subList(next, lines.size()).stream().takeWhile(it -> it.matches("\\s.*")).toList();
       next += indented.size();
       String reason = heading.length > 1 ? heading[1].strip() : "";
-      chain.add(new Thrown(heading[0], reason, ProgramFrames.innermostLine(stack(indented))));
+      chain.add(new Thrown(heading[0], reason, place(indented)));
     } while (next < lines.size() && lines.get(next).startsWith(CAUSED_BY));
     return chain;
   }
 
   private static boolean isMessage(String line) {
-    return !FRAME.matcher(line).matches()
+    return !IS_FRAME.test(line)
         && !EXCEPTION.matcher(line).matches()
         && !line.startsWith(CAUSED_BY)
         && !LibraryLog.beginsFailure(line);
   }
 
-  /** Returns the leading frames. Those of suppressed exceptions follow them. */
-  private static StackTraceElement[] stack(List<String> lines) {
-    return lines.stream()
-        .map(FRAME::matcher)
-        .takeWhile(Matcher::matches)
-        .map(it -> {
-          int line = Integer.parseInt(Objects.toString(it.group(4), "-1"));
-          return new StackTraceElement(it.group(1), it.group(2), it.group(3), line);
-        })
-        .toArray(StackTraceElement[]::new);
+  /** Returns the program's innermost line. The frames of suppressed exceptions don't count. */
+  private static Optional<SourceLocation> place(List<String> lines) {
+    String stack = String.join("\n", lines.stream().takeWhile(IS_FRAME).toList());
+    return StackFormat.ownLocations(StackFormat.JVM.frames(stack)).stream().findFirst();
   }
 }

@@ -13,7 +13,7 @@ enum StackFormat {
       "github\\.com/jepsen-io/maelstrom/|/pkg/mod/|@v\\d|/go[-\\d.]*/src/|/libexec/src/|/src/runtime/"),
   JVM(
       "at (?:.*/)?(?<function>[\\w.$]+\\.[\\w$<>]+)\\((?<file>[^():\\n]+):(?<line>\\d+)\\)",
-      "at (?:[^(]*/)?(java|javax|jdk|sun|com\\.sun|glomers\\.common)\\."),
+      "at (?:[^(]*/)?(java|javax|jdk|sun|com\\.sun|tools\\.jackson|glomers\\.common)\\."),
   /** The format of ThreadSanitizer, for C, C++ and Rust. */
   SANITIZER(
       "#\\d+ (?<function>.+?) (?<file>[^ :\\n]+):(?<line>\\d+)\\b.*", "/rustc/| /usr/|<null>");

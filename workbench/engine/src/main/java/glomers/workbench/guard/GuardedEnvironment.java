@@ -14,11 +14,7 @@ public record GuardedEnvironment(Environment environment, ProgramGuard guard)
   public void send(Message message) {
     guard.checkUse();
     guard.countSend();
-    try {
-      environment.send(message);
-    } catch (UncheckedIOException e) {
-      throw guard.unwritable(e);
-    }
+    write(() -> environment.send(message));
   }
 
   @Override
@@ -65,26 +61,27 @@ public record GuardedEnvironment(Environment environment, ProgramGuard guard)
   @Override
   public void log(String text) {
     guard.checkUse();
-    try {
-      environment.log(text);
-    } catch (UncheckedIOException e) {
-      throw guard.unwritable(e);
-    }
+    write(() -> environment.log(text));
   }
 
   @Override
   public void report(LogEntry entry) {
     guard.checkUse();
-    try {
-      environment.report(entry);
-    } catch (UncheckedIOException e) {
-      throw guard.unwritable(e);
-    }
+    write(() -> environment.report(entry));
   }
 
   @Override
   public void debug(LogEntry entry) {
     guard.checkUse();
     environment.debug(entry);
+  }
+
+  /** Runs code that writes to the run's files, whose failure must end the run. */
+  private void write(Runnable code) {
+    try {
+      code.run();
+    } catch (UncheckedIOException e) {
+      throw guard.unwritable(e);
+    }
   }
 }
