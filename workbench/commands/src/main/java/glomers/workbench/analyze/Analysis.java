@@ -202,7 +202,6 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
     page.ifPresent(written -> System.out.println(Row.exact("report", written)));
     if (run.lacksCause()) {
       String none = run.quotesError() ? "" : "We found no cause for the missing replies. ";
-
       System.out.println(
           new Row("next", none + (run.endedInInit() ? SLOW_START : "") + WATCH) + "\n  " + test);
     }

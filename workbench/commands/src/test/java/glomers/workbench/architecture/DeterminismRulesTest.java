@@ -53,7 +53,6 @@ class DeterminismRulesTest {
           "guard.CallWatchdog",
           "guard.ProgramHooks",
           "guard.StallDetector",
-          "guard.Overrun",
           "guard.Orders", // stands in for the JDK's maps and identity hashes
           "program.ProgramCompiler", // compiles on a thread, before a simulation begins
           "run.Sweep"); // runs seeds side by side

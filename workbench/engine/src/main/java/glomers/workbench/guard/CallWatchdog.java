@@ -1,5 +1,6 @@
 package glomers.workbench.guard;
 
+import glomers.workbench.finding.Finding;
 import glomers.workbench.loop.HeapWatch;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -40,15 +41,15 @@ public final class CallWatchdog {
 
   private static final Queue<CallWatchdog> RUNNING = new ConcurrentLinkedQueue<>();
 
-  private final Function<String, Overrun> describeCall;
+  private final Function<String, Finding> describeCall;
   private final AtomicLong progress = new AtomicLong(); // the number of reports
   private boolean isInCall; // published by progress
   private volatile Thread thread; // null before run
   private volatile boolean isAbandoned;
-  private volatile Overrun overrun; // null unless a call has exceeded a limit
+  private volatile Finding overrun; // null unless a call has exceeded a limit
 
   /** {@code describeCall} describes the running call, given the limit that it has exceeded. */
-  CallWatchdog(Function<String, Overrun> describeCall) {
+  CallWatchdog(Function<String, Finding> describeCall) {
     this.describeCall = describeCall;
   }
 
@@ -59,7 +60,7 @@ public final class CallWatchdog {
   }
 
   /** Implements {@link ProgramGuard#run}. */
-  <T> T run(Callable<T> simulation, Function<Overrun, T> onOverrun) {
+  <T> T run(Callable<T> simulation, Function<Finding, T> onOverrun) {
     Future<T> end = THREADS.submit(simulation);
     RUNNING.add(this);
     try {

@@ -1,5 +1,7 @@
 package glomers.workbench.guard;
 
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Located;
 import glomers.workbench.loop.HeapWatch;
 import glomers.workbench.text.Printable;
@@ -99,7 +101,7 @@ public final class ProgramGuard {
    * @throws IllegalStateException if this thread is interrupted, and stays so; the simulation is
    *     then abandoned
    */
-  public <T> T run(Callable<T> simulation, Function<Overrun, T> onOverrun) {
+  public <T> T run(Callable<T> simulation, Function<Finding, T> onOverrun) {
     return watchdog.run(() -> simulate(simulation), onOverrun);
   }
 
@@ -315,8 +317,23 @@ public final class ProgramGuard {
     }
   }
 
-  private Overrun overrun(String limit) {
-    return Overrun.of(node.id(), words(), limit, watchdog.thread());
+  /**
+   * Describes the running call, which has not ended in time.
+   *
+   * @param limit the limit that it exceeded, such as "within 2 s"
+   */
+  private Finding overrun(String limit) {
+    Thread thread = watchdog.thread();
+    Located place = ProgramFrames.place(" at ", thread.getStackTrace());
+    Located text =
+        Located.of(
+            node.id() + " did not finish " + words() + " " + limit,
+            ". Its thread was "
+                + (thread.getState() == Thread.State.RUNNABLE ? "running" : "waiting"),
+            place,
+            ". All nodes of a simulation share one thread, so the test can't continue. Look for"
+                + " an infinite loop or a blocking call");
+    return new Finding(FindingKind.HANDLER_TIMEOUT, Optional.of(node.id()), text);
   }
 
   private Located threw(String what, Error e) {

@@ -40,7 +40,7 @@ public final class TrialStart {
                     () -> call.run(new NodeRuntime(new FakeEnvironment()).node()))
                 .map(it -> new Problem(false, it.text()))
                 .or(() -> call.thrown().map(thrown -> problem(name, thrown, args))),
-        overrun -> Optional.of(new Problem(false, overrun.message().text())));
+        overrun -> Optional.of(new Problem(false, overrun.message())));
   }
 
   /** A program refuses arguments with exactly this class; parsing a number throws a subclass. */

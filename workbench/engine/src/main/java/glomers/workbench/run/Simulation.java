@@ -105,8 +105,7 @@ public final class Simulation {
     TestRun test = new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, listener, journal);
     SeedOutOfMemoryError error = new SeedOutOfMemoryError(scenario.seed()); // while there is room
     try {
-      Outcome outcome =
-          guard.run(test::run, overrun -> test.endEarly(overrun.node(), overrun.message()));
+      Outcome outcome = guard.run(test::run, test::endEarly);
       loop.clear(); // the caller keeps the loop, and the program may have filled the heap
       return outcome;
     } catch (OutOfMemoryError e) {
@@ -130,6 +129,6 @@ public final class Simulation {
         new SimulatedCluster(loop, program, args, scenario, NodeLog.NONE, NodeObserver.NONE, guard);
     TestRun test = new TestRun(scenario, loop, cluster, Timeouts.MAELSTROM, call -> {}, journal);
     test.allowOvertime(overtime);
-    return guard.run(test::run, overrun -> test.endEarly(overrun.node(), overrun.message()));
+    return guard.run(test::run, test::endEarly);
   }
 }

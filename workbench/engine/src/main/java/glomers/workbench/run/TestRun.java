@@ -8,7 +8,6 @@ import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Findings;
-import glomers.workbench.finding.Located;
 import glomers.workbench.history.History;
 import glomers.workbench.history.Operation;
 import glomers.workbench.journal.Journal;
@@ -172,8 +171,8 @@ public final class TestRun {
    * The outcome of a test that can't go on because code of a simulated node does not end. To be
    * called when {@link #run} does nothing more.
    */
-  public Outcome endEarly(String node, Located text) {
-    watchers.abort(node, FindingKind.HANDLER_TIMEOUT, text);
+  public Outcome endEarly(Finding overrun) {
+    watchers.abort(overrun);
     cluster.stop();
     return outcome();
   }

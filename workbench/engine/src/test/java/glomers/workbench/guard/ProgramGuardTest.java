@@ -3,6 +3,7 @@ package glomers.workbench.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.Located;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +68,7 @@ class ProgramGuardTest {
               }
               return guard.call(node, () -> "handling", floods).map(Located::text);
             },
-            overrun -> Optional.of(overrun.message().text()));
+            overrun -> Optional.of(overrun.message()));
     assertThat(problem).get().asString().contains("100000 messages");
     assertThat(sent[0]).isEqualTo(101_050);
   }
@@ -86,7 +87,7 @@ class ProgramGuardTest {
             }
           }
         };
-    Function<Overrun, Object> findsHeapFull =
+    Function<Finding, Object> findsHeapFull =
         overrun -> {
           isFull.set(true);
           throw new OutOfMemoryError();
@@ -130,6 +131,6 @@ class ProgramGuardTest {
   private Optional<String> simulate(Runnable code) {
     return guard.run(
         () -> guard.call(node, () -> "handling", code).map(Located::text),
-        overrun -> Optional.of(overrun.message().text()));
+        overrun -> Optional.of(overrun.message()));
   }
 }

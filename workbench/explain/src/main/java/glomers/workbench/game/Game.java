@@ -56,8 +56,7 @@ public final class Game {
       Supplier<NodeProgram> program, List<String> args, Rules rules, List<Move> moves) {
     ProgramGuard guard = new ProgramGuard();
     Game game = new Game(new Setup(program, args, rules), Timeline::described, guard);
-    game.last =
-        guard.run(() -> game.play(moves), overrun -> game.abandon(overrun.message().text()));
+    game.last = guard.run(() -> game.play(moves), overrun -> game.abandon(overrun.message()));
     return game;
   }
 
@@ -79,7 +78,7 @@ public final class Game {
           game.apply(moves);
           return game;
         },
-        overrun -> game.abandon(overrun.message().text()));
+        overrun -> game.abandon(overrun.message()));
     return game;
   }
 

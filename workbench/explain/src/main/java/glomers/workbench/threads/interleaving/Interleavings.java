@@ -74,7 +74,7 @@ public final class Interleavings {
     Optional<InterleavingSearch.FailingRun> found =
         guard.run(
             () -> search.find(callSets, MAX_PREEMPTIONS),
-            overrun -> search.recordProblem(overrun.message()));
+            overrun -> search.recordProblem(overrun.located()));
     return new Report(
         found.map(failing -> explain(failing, program)), search.problem, search.thrown);
   }

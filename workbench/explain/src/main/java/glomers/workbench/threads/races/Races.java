@@ -36,8 +36,7 @@ public final class Races {
             Probe.setObserver(Observer.NONE);
           }
         },
-        overrun ->
-            new Report(List.of(), Optional.of(overrun.message().text()), Optional.empty(), true));
+        overrun -> new Report(List.of(), Optional.of(overrun.message()), Optional.empty(), true));
   }
 
   private static List<Race> races(AccessRecorder recorder, SourceLines source) {
