@@ -23,11 +23,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -121,7 +118,7 @@ final class Analyzer {
     // Kinds may share a stored identifier, so the new findings are judged before they are replaced.
     Optional<Finding> objection =
         objection(Stream.concat(storedFindings.stream(), findings.stream()).toList(), silent);
-    List<Finding> replacements = withValues(storedFindings, findings);
+    List<Finding> replacements = storedFindings.stream().map(it -> ofKindIn(findings, it)).toList();
     findings.removeIf(finding -> has(storedFindings, finding.what()));
     findings.addAll(0, replacements);
     boolean isRefuted = missingResults.isPresent() && objection.isPresent();
@@ -148,16 +145,14 @@ final class Analyzer {
         store.lacksGnuplot());
   }
 
-  /** A store keeps no finding's value, but the history shows it for the first of each kind. */
-  private static List<Finding> withValues(List<Finding> stored, List<Finding> inHistory) {
-    Map<String, OptionalLong> values = new HashMap<>();
-    inHistory.forEach(it -> values.putIfAbsent(it.kind(), it.value()));
-    List<Finding> all = new ArrayList<>();
-    for (Finding finding : stored) {
-      OptionalLong value = values.remove(finding.kind());
-      all.add(value == null || value.isEmpty() ? finding : finding.withValue(value.getAsLong()));
-    }
-    return all;
+  /** Gives a stored finding its exact kind, if the history shows that. */
+  private static Finding ofKindIn(List<Finding> inHistory, Finding stored) {
+    return inHistory.stream()
+        .map(Finding::what)
+        .filter(stored::is)
+        .findFirst()
+        .map(stored::withKind)
+        .orElse(stored);
   }
 
   /**

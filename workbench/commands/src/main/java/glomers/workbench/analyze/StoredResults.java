@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -36,6 +38,7 @@ public record StoredResults(
     List<Explanation> explanations,
     Optional<Integer> missing,
     Optional<TargetsResult> unmetTargets) {
+  private static final Pattern VALUE = Pattern.compile("\\bvalue (-?\\d{1,15})\\b");
   private static final JsonMapper JSON = new JsonMapper(DeepJson.ofRecords().build());
 
   /**
@@ -120,7 +123,14 @@ public record StoredResults(
             new Finding(
                 kind,
                 stored.optional("node").map(StoredResults::text),
-                text(stored.path("message"))));
+                text(stored.path("message"))))
+        .map(StoredResults::withValue);
+  }
+
+  /** The format has no field for a finding's value, so only the stored message has it. */
+  private static Finding withValue(Finding stored) {
+    Matcher value = VALUE.matcher(stored.message());
+    return value.find() ? stored.withValue(Long.parseLong(value.group(1))) : stored;
   }
 
   private static Explanation explanation(JsonNode stored) {

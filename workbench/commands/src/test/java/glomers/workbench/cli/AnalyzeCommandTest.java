@@ -88,6 +88,25 @@ class AnalyzeCommandTest {
   }
 
   @Test
+  void a_stored_run_names_the_same_cause_as_it_did_live_and_its_page_follows_that_value()
+      throws Exception {
+    Files.writeString(directory.resolve("history.jsonl"), asJson(GOOD.replace("[3]", "[3, 3, 4]")));
+    String findings =
+        """
+        "findings": [{"kind": "duplicate-in-read", "message": "n0 showed value 3 twice"},
+                     {"kind": "unexpected-value", "message": "n0 showed value 4"}], "other": [
+        """;
+    String results = CommandLineRun.of(directory, "analyze", ".", "--no-report", "--json").out();
+    Files.writeString(
+        directory.resolve("results.json"), results.replaceFirst("\"findings\" ?: ?\\[", findings));
+    String out = CommandLineRun.of(directory, "analyze", ".").out();
+    assertThat(out)
+        .startsWith("Expected no duplicate values in a read, but n0 showed value 3 twice.");
+    Path page = directory.resolve(out.replaceFirst("(?s).*\n  report +(\\S+).*", "$1"));
+    assertThat(page).content().contains("\"values\":[3]}");
+  }
+
+  @Test
   void a_lost_value_is_named_and_exits_with_1() throws Exception {
     CommandLineRun run = analyze(GOOD + LOST);
     assertGolden("lost", run.out());

@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.exc.InvalidDefinitionException;
 
 /**
  * An exception that a program threw, and that its node survived. Immutable.
@@ -25,8 +26,8 @@ import java.util.stream.Stream;
  * @param time when, on the test's clock, in nanoseconds; a process logs no times
  * @param source what threw it
  * @param message the body of the message that a handler failed on; otherwise empty
- * @param exception the simple name of its class, and why a message was unreadable, if that caused
- *     it
+ * @param exception the simple name of its class, with its reason if no line of the program shows
+ *     that
  * @param place the innermost line of the program's source, such as {@code Node.java:12}
  * @param cause the last cause of a Java exception, with its place
  * @param ended whether it ended a thread, a task, or a timer task that had not set the next timer
@@ -76,14 +77,22 @@ public record LoggedException(
      */
     static Thrown of(Throwable thrown, StackTraceElement... shared) {
       // The library's own subclass passes for its superclass, as it does in a log.
+      boolean isOurs =
+          thrown.getClass().getPackageName().equals(RpcException.class.getPackageName());
       Class<?> type =
-          thrown instanceof CompletionException ? CompletionException.class : thrown.getClass();
+          isOurs && thrown instanceof CompletionException
+              ? CompletionException.class
+              : thrown.getClass();
       List<StackTraceElement> own = new ArrayList<>(List.of(thrown.getStackTrace()));
       own.removeAll(List.of(shared));
       return new Thrown(
           type.getName(),
           Objects.toString(thrown.getMessage(), "").lines().findFirst().orElse("").strip(),
           ProgramFrames.innermostLine(own.toArray(StackTraceElement[]::new)));
+    }
+
+    private boolean is(Class<?> other) {
+      return type.equals(other.getSimpleName());
     }
   }
 
@@ -114,10 +123,12 @@ public record LoggedException(
   public static LoggedException caught(
       String node, Source source, String message, boolean ended, List<Thrown> chain) {
     Thrown thrown = chain.getFirst();
-    // If the library rejects a record, no line of the program shows why, so its own text must.
+    Optional<Thrown> cause = rootCause(chain);
+    // No line of the program shows why the library rejects a record, so the exception's text must.
+    boolean isOfRecord = cause.filter(it -> it.is(InvalidDefinitionException.class)).isPresent();
     boolean needsReason =
-        thrown.type.equals(IllegalArgumentException.class.getSimpleName())
-            && thrown.place.isEmpty()
+        thrown.is(IllegalArgumentException.class)
+            && (isOfRecord || thrown.place.isEmpty())
             && !thrown.reason.isEmpty();
     return new LoggedException(
         node,
@@ -127,7 +138,7 @@ public record LoggedException(
         thrown.type + (needsReason ? " (" + thrown.reason + ")" : ""),
         thrown.place,
         // A failed RPC is what a callback is given, and not a mistake in the program.
-        rootCause(chain).filter(it -> !it.type.equals(RpcException.class.getSimpleName())),
+        cause.filter(it -> !it.is(RpcException.class)),
         ended,
         "");
   }
@@ -205,7 +216,8 @@ public record LoggedException(
 
   /** What is equal if several nodes threw the same error at the same line. */
   public String likeness() {
-    return List.of(source, exception, place, cause.map(it -> it.type + it.place), ended).toString();
+    String error = exception.replaceAll("\\d+", ""); // its reason may name a value or a node
+    return List.of(source, error, place, cause.map(it -> it.type + it.place), ended).toString();
   }
 
   /** Whether a number stands in the message that a handler failed on. */

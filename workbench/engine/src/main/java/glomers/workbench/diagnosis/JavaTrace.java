@@ -16,7 +16,7 @@ final class JavaTrace {
   private static final String INTRODUCTION = "^(Caused by:|Exception in thread \"[^\"]*\")\\s*";
 
   private static final Predicate<String> IS_FRAME =
-      Pattern.compile("\\s+at .*\\)").asMatchPredicate();
+      Pattern.compile("\\s+at \\S+\\(.*\\)").asMatchPredicate();
 
   /**
    * Matches the first line of an exception. A class name without a package does not match, because

@@ -76,6 +76,10 @@ public record Finding(
     return new Finding(what, node, message, locations, value, excuse, error, subject);
   }
 
+  public Finding withKind(FindingKind what) {
+    return new Finding(what, node, message, locations, value, excuse, error, subject);
+  }
+
   public Finding withMessage(String message) {
     return new Finding(what, node, message, locations, value, excuse, error, subject);
   }

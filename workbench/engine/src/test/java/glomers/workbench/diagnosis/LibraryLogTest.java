@@ -10,11 +10,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.exc.InvalidDefinitionException;
 
 /** What the library reports in a simulation is what we read from the log of a process. */
 class LibraryLogTest {
   static Stream<LogEntry.Failure> failures() {
-    Throwable plain = at(7, new IllegalStateException("from n1: a\nb"));
+    Throwable plain = at(7, new IllegalStateException("from n1: a\n  at home (b)\nc"));
     Throwable wrapped =
         at(8, new CompletionException(at(9, new Error(at(10, new ArithmeticException())))));
     return Stream.of(
@@ -22,6 +25,7 @@ class LibraryLogTest {
         new LogEntry.TimerFailed(true, plain),
         new LogEntry.TimerFailed(false, wrapped),
         new LogEntry.CallbackFailed(wrapped),
+        new LogEntry.CallbackFailed(at(7, new OwnCompletion())),
         new LogEntry.CallbackFailed(at(7, new Error(at(7, new ArithmeticException())))),
         new LogEntry.ReplyUnreadable("n1", rejection()));
   }
@@ -45,10 +49,21 @@ class LibraryLogTest {
   }
 
   @Test
+  void the_reason_for_a_rejected_record_is_quoted_beside_a_line_too() {
+    Throwable cause = InvalidDefinitionException.from((JsonParser) null, "", (JavaType) null);
+    assertThat(words(at(7, rejection().initCause(cause))))
+        .contains("(Gossip: no BitSet) at Node.java:7");
+  }
+
+  @Test
   void causes_may_form_a_cycle() {
     Throwable outer = at(7, new IllegalStateException());
     outer.initCause(at(8, new Error(outer)));
     assertThat(words(outer)).endsWith("at Node.java:7, caused by Error at Node.java:8");
+  }
+
+  private static final class OwnCompletion extends CompletionException {
+    private static final long serialVersionUID = 1L;
   }
 
   private static String words(Throwable thrown) {

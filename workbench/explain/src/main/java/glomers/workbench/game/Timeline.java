@@ -16,7 +16,6 @@ import glomers.workbench.trace.LineWatcher.Watch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,7 +90,7 @@ final class Timeline {
     int row = -1; // once its move is over, the index of its row, or of the gap that stands for it
     int undelivered; // how many of the messages that it sent have not arrived
     private String lastSent = ""; // what the last detail sends, if it is a send
-    private final Set<String> lastReceivers = new HashSet<>(); // of that send
+    private final Set<String> lastReceivers = new LinkedHashSet<>(); // of that send
 
     private Event(Row.Kind kind, List<String> nodes, long time, String title) {
       this.kind = kind;

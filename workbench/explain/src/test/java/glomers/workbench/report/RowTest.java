@@ -51,6 +51,7 @@ class RowTest {
           2 | ArithmeticException  | A.java:7  | IndexOutOfBoundsException | A.java:7  | 1
           2 | KeyError             | node.py:7 | KeyError                  | node.py:8 | 1
           2 | KeyError ('peers')   | a.py:7    | KeyError ('values')       | a.py:7    | 1
+          1 | Error (no v3 on n0)  | a.py:7    | Error (no v10 on n1)      | a.py:7    | 1
           1 | Error                | a.py:7    | Error                     | a.py:7    | 4
           2 | Error                | my-node:7 | Error                     | my-node:8 | 1
           """)
