@@ -36,6 +36,8 @@ public sealed interface LogEntry {
   }
 
   /**
+   * A timer's task threw an exception.
+   *
    * @param wasLast true if the task did not set another timer before it failed
    */
   record TimerFailed(boolean wasLast, Throwable thrown) implements Failure {

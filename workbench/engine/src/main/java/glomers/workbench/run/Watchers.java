@@ -88,7 +88,7 @@ final class Watchers implements Cluster.Listener {
             RandomStreams.stream(scenario.seed(), "latency"),
             journal,
             this::misdirected);
-    Services.connect(network, scenario.seed(), findings::add);
+    Services.connect(network, scenario.seed(), findings);
     nodes = new LinkedHashSet<>(scenario.nodeIds());
     silenced = new SilencedNodes(timeouts.answerNanos(), this::silenced);
     answers =
@@ -114,7 +114,7 @@ final class Watchers implements Cluster.Listener {
     protocol = new ProtocolMonitor(network::hasEndpoint, this);
     // Simulated nodes never round message ids, so only real processes are checked for rounding.
     if (loop.isRealTime()) {
-      added.add(new RoundedIds(findings::add));
+      added.add(new RoundedIds(findings));
     }
   }
 

@@ -111,7 +111,7 @@ public record RefusedLine(String node, List<String> nodes, String error) {
     try {
       Findings findings = new Findings();
       boolean hasSource = !error.contains("Invalid source");
-      new ProtocolMonitor(any -> hasSource, findings::add).sent(node, Packet.parse(line));
+      new ProtocolMonitor(any -> hasSource, findings).sent(node, Packet.parse(line));
       return findings.list().stream()
           .filter(it -> it.is(FindingKind.UNKNOWN_KEY) || it.is(FindingKind.WRONG_SRC))
           .findFirst();

@@ -29,7 +29,7 @@ final class ReplyMatcher {
   ReplyMatcher(BooleanSupplier hadFault, Findings findings) {
     // AnswerMonitor requires a set of silenced nodes. The set stays empty: only a rejected message
     // silences a node, and the journal contains no rejected messages.
-    SilencedNodes unused = new SilencedNodes(0, findings::add);
+    SilencedNodes unused = new SilencedNodes(0, findings);
     monitor =
         new AnswerMonitor(
             () -> 0, since -> hadFault.getAsBoolean(), findings, any -> {}, new Lateness(), unused);

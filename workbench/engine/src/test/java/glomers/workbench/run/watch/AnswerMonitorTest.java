@@ -35,7 +35,7 @@ class AnswerMonitorTest {
           findings,
           packet -> {},
           lateness,
-          new SilencedNodes(5 * SECOND, findings::add));
+          new SilencedNodes(5 * SECOND, findings));
 
   @Test
   void a_silent_node_is_reported_with_its_first_unanswered_request_and_its_last_output() {
