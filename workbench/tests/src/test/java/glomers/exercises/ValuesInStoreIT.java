@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
-/** Beside the simulations of other tests, its JVMs would answer their first requests too late. */
+/** Beside other tests, its JVMs would answer their first requests too late. */
+@Isolated
 class ValuesInStoreIT {
   @TempDir Path logs;
 
