@@ -14,7 +14,7 @@
   <description>The tests that need the parts and the workbench</description>
 
   <properties>
-    <argLine>${long.tests} ${final.fields}</argLine>
+    <argLine>${long.tests} ${threads} ${final.fields}</argLine>
   </properties>
 
   <dependencies>

@@ -14,7 +14,7 @@
   <description>Makes a learner's project, and tests each save</description>
 
   <properties>
-    <argLine>${long.tests} ${final.fields}</argLine>
+    <argLine>${long.tests} ${threads} ${final.fields}</argLine>
     <!-- With -am, this module is built first, even if -Dtest names only a later module's test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>

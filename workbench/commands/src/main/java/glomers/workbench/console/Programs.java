@@ -1,8 +1,8 @@
 package glomers.workbench.console;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.cluster.TrialStart;
 import glomers.workbench.console.NamedProgram.Use;
-import glomers.workbench.guard.TrialStart;
 import glomers.workbench.program.EditedPart;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.OurProgram;

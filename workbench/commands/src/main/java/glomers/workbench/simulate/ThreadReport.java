@@ -31,9 +31,13 @@ import java.util.Optional;
  *
  * @param interleaving an order of calls that breaks it
  * @param remark why the check may have missed a mistake
+ * @param omission why no interleaving was tried
  */
 public record ThreadReport(
-    List<Race> races, Optional<Interleaving> interleaving, Optional<String> remark) {
+    List<Race> races,
+    Optional<Interleaving> interleaving,
+    Optional<String> remark,
+    Optional<String> omission) {
   Verdict verdict() {
     if (!races.isEmpty() || interleaving.isPresent()) {
       return Verdict.INVALID;
@@ -72,7 +76,7 @@ public record ThreadReport(
               .filter(any -> !races.isOverrun()) // each search would wait as long again
               .flatMap(sharing -> threads.interleaving(sharing).stream())
               .findFirst();
-      return new ThreadReport(races.races(), broken, threads.remark());
+      return new ThreadReport(races.races(), broken, threads.remark(), threads.omission());
     } catch (ProgramException e) {
       throw named.refusal(e.getMessage());
     }
@@ -85,14 +89,16 @@ public record ThreadReport(
       results.put("valid?", verdict().toJson());
       results.put("races", races.stream().map(RaceJson::of).toList());
       results.put("interleavings", interleaving.stream().map(InterleavingJson::of).toList());
-      remark.ifPresent(remark -> results.put("remarks", List.of(remark)));
+      remark.or(() -> omission).ifPresent(remark -> results.put("remarks", List.of(remark)));
       System.out.println(Results.json(results));
     } else if (verdict() == Verdict.VALID) {
       System.out.println(
           Lines.wrapped(
               name
-                  + ": no data races were found, and the program worked in every interleaving that"
-                  + " was tried"));
+                  + ": no data races were found"
+                  + omission
+                      .map("; "::concat)
+                      .orElse(", and the program worked in every interleaving that was tried")));
     } else {
       print(name);
     }

@@ -2,6 +2,7 @@ package glomers.workbench.cluster;
 
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingListener;
+import glomers.workbench.finding.Located;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
 import java.util.List;
@@ -62,6 +63,11 @@ public interface Cluster {
 
   /** Describes the last output of a node. It may show why the node does not answer. */
   String lastWords(String node);
+
+  /** Says where a simulated node's own thread has waited for long, and for what. */
+  default Optional<Located> longWait(String node) {
+    return Optional.empty();
+  }
 
   /** The exceptions that the program threw, as far as the logs of its nodes have them. */
   default List<LoggedException> exceptions() {

@@ -105,14 +105,23 @@ public record LoggedException(
           case LogEntry.CallbackFailed _ -> Source.CALLBACK;
           case LogEntry.ReplyUnreadable _ -> Source.RPC;
         };
-    List<Thrown> chain = new ArrayList<>(List.of(Thrown.of(failure.thrown())));
-    Stream.iterate(failure.thrown(), Objects::nonNull, Throwable::getCause)
-        .takeWhile(new LinkedHashSet<>()::add) // causes may form a cycle
-        .skip(1)
-        .forEach(cause -> chain.add(Thrown.of(cause, failure.thrown().getStackTrace())));
     String body = failure instanceof LogEntry.HandlerFailed it ? MessageCodec.text(it.body()) : "";
     boolean ended = failure instanceof LogEntry.TimerFailed timer && timer.wasLast();
-    return caught(node, source, body, ended, chain);
+    return caught(node, source, body, ended, chainOf(failure.thrown()));
+  }
+
+  /** Returns the exception that has ended a simulated thread or periodic task. It has no time. */
+  static LoggedException ofThread(String node, Throwable thrown, boolean isTask) {
+    return caught(node, isTask ? Source.TASK : Source.THREAD, "", true, chainOf(thrown));
+  }
+
+  private static List<Thrown> chainOf(Throwable thrown) {
+    List<Thrown> chain = new ArrayList<>(List.of(Thrown.of(thrown)));
+    Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .takeWhile(new LinkedHashSet<>()::add) // causes may form a cycle
+        .skip(1)
+        .forEach(cause -> chain.add(Thrown.of(cause, thrown.getStackTrace())));
+    return chain;
   }
 
   /**
@@ -138,7 +147,7 @@ public record LoggedException(
         thrown.type + (needsReason ? " (" + thrown.reason + ")" : ""),
         thrown.place,
         // A failed RPC is what a callback is given, and not a mistake in the program.
-        cause.filter(it -> !it.is(RpcException.class)),
+        cause.filter(it -> source == Source.THREAD || !it.is(RpcException.class)),
         ended,
         "");
   }

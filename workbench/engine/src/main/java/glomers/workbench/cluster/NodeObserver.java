@@ -3,6 +3,7 @@ package glomers.workbench.cluster;
 import glomers.common.node.Environment.Timer;
 import glomers.common.node.LogEntry;
 import glomers.common.protocol.Message;
+import glomers.workbench.concurrent.ThreadObserver;
 import glomers.workbench.message.Packet;
 import java.util.List;
 
@@ -10,21 +11,23 @@ import java.util.List;
  * Follows what simulated nodes do. A method that names no node is about the one whose code is
  * running. Confined to the event-loop thread.
  */
-public interface NodeObserver {
+public interface NodeObserver extends ThreadObserver {
   /** An observer that ignores everything. */
   NodeObserver NONE = new NodeObserver() {};
 
-  /** A node is about to start, or to start again. */
-  default void starts(String node) {}
+  /** Runs the code with which a node starts, or starts again. */
+  default void starts(String node, Runnable code) {
+    code.run();
+  }
 
   /** Runs the code with which a node handles a message. */
   default void handles(String node, Packet packet, Runnable code) {
     code.run();
   }
 
-  /** Runs the task of a node's timer. */
-  default void fires(String node, Runnable task) {
-    task.run();
+  /** Runs the code with which a node runs a timer's task. */
+  default void fires(String node, Runnable task, Runnable code) {
+    code.run();
   }
 
   /**

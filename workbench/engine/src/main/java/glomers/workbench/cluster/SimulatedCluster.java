@@ -1,6 +1,8 @@
 package glomers.workbench.cluster;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.concurrent.ThreadUse;
+import glomers.workbench.finding.Located;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.network.Network;
@@ -9,9 +11,9 @@ import glomers.workbench.scenario.Scenario;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 
 /**
  * Simulated nodes: they run in the workbench's own process, all of one program, on the loop's
@@ -56,13 +58,13 @@ public final class SimulatedCluster implements Cluster {
   public Map<String, Network.Endpoint> start(Listener listener) {
     Map<String, Network.Endpoint> endpoints = new LinkedHashMap<>();
     for (String id : scenario.nodeIds()) {
-      RandomGenerator random = RandomStreams.stream(scenario.seed(), "node " + id);
+
       SimulatedNode node =
           new SimulatedNode(
               id,
               loop,
               listener,
-              random,
+              life(),
               log,
               observer,
               guard,
@@ -79,6 +81,10 @@ public final class SimulatedCluster implements Cluster {
       endpoints.put(id, node);
     }
     return endpoints;
+  }
+
+  private SimulatedNode.Life life() {
+    return new SimulatedNode.Life(ThreadUse.of(program), scenario.seed(), restarts);
   }
 
   /** Waits for the largest timer offset, so that no value waits longer than a timer's own delay. */
@@ -111,10 +117,7 @@ public final class SimulatedCluster implements Cluster {
   public void restart(String node, Consumer<Network.Endpoint> whenStarted) {
     log.add(node, loop.now(), "(started again)");
     restarts++;
-    SimulatedNode next =
-        nodes
-            .get(node)
-            .nextLife(RandomStreams.stream(scenario.seed(), "node " + node + " " + restarts));
+    SimulatedNode next = nodes.get(node).nextLife(life());
     nodes.put(node, next);
     if (next.start(program, args)) {
       whenStarted.accept(next);
@@ -144,5 +147,10 @@ public final class SimulatedCluster implements Cluster {
   @Override
   public List<LoggedException> exceptions() {
     return nodes.values().stream().flatMap(node -> node.recentLog().exceptions().stream()).toList();
+  }
+
+  @Override
+  public Optional<Located> longWait(String node) {
+    return Optional.ofNullable(nodes.get(node)).flatMap(SimulatedNode::longWait);
   }
 }

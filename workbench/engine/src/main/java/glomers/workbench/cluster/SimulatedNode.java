@@ -5,17 +5,23 @@ import glomers.common.node.LogEntry;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.NodeRuntime;
 import glomers.common.protocol.Message;
+import glomers.workbench.concurrent.Alarm;
+import glomers.workbench.concurrent.NodeThreads;
+import glomers.workbench.concurrent.ThreadUse;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Located;
 import glomers.workbench.guard.GuardedEnvironment;
 import glomers.workbench.guard.GuardedNode;
 import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.guard.ProgramGuard;
-import glomers.workbench.guard.TrialStart;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.loop.HeapWatch;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
+import glomers.workbench.scenario.RandomStreams;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,7 +37,7 @@ import java.util.random.RandomGenerator;
  * loop's. While it is paused, its messages and timers queue up in order. Confined to the event-loop
  * thread. The class is long because it has all that a program sees of its node.
  */
-final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode {
+final class SimulatedNode implements NodeThreads.Host, Network.Endpoint, GuardedNode {
   /** The maximum number of messages that queue up while it is paused. */
   static final int MAX_WAITING = 100_000;
 
@@ -56,6 +62,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
   private final RandomGenerator random;
   private final NodeRuntime runtime;
   private final ProgramGuard guard;
+  private final NodeThreads threads;
   private final Deque<Runnable> waiting = new ArrayDeque<>(); // calls of the program's code
   private final NodeLog logFile;
   private final NodeObserver observer;
@@ -70,11 +77,22 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
   private Located printed; // null until the program prints to STDOUT
   private final NodeOutputs outputs;
 
+  /**
+   * What a node starts with.
+   *
+   * @param restart how many restarts the cluster has had; 0 at the node's first start
+   */
+  record Life(ThreadUse use, long seed, int restart) {
+    RandomGenerator random(String of) {
+      return RandomStreams.stream(seed, "node " + of + (restart == 0 ? "" : " " + restart));
+    }
+  }
+
   SimulatedNode(
       String id,
       EventLoop loop,
       Cluster.Listener listener,
-      RandomGenerator random,
+      Life life,
       NodeLog logFile,
       NodeObserver observer,
       ProgramGuard guard,
@@ -87,34 +105,41 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
     this.recentLog = recentLog;
     this.loop = loop;
     this.listener = listener;
-    this.random = random;
+    random = life.random(id);
+    threads = new NodeThreads(life.use, this, guard, observer, life.random("threads of " + id));
     this.outputs = outputs;
     runtime = new NodeRuntime(new GuardedEnvironment(this, guard));
   }
 
   /** This node when it is started again after a crash. */
-  SimulatedNode nextLife(RandomGenerator next) {
+  SimulatedNode nextLife(Life next) {
     return new SimulatedNode(
         id, loop, listener, next, logFile, observer, guard, recentLog, outputs.ofNextLife());
   }
 
   /** Makes and starts the program. Returns whether it could be started. */
   boolean start(Supplier<NodeProgram> program, List<String> args) {
-    observer.starts(id);
-    TrialStart.StartCall start = new TrialStart.StartCall(program, args);
-    Optional<Located> problem =
+
+    TrialStart.StartCall start = new TrialStart.StartCall(program, args, guard);
+    Optional<Finding> problem =
         guard
-            .call(this, () -> "starting", () -> start.run(runtime.node()))
+            .call(
+                this,
+                () -> "starting",
+                () -> observer.starts(id, () -> start.run(runtime.node(), threads)))
+            .map(it ->
+                it.is(FindingKind.NOT_SIMULATED) ? it : it.withKind(FindingKind.NOT_STARTABLE))
             .or(() -> start.thrown().map(this::failedToStart));
-    problem.ifPresent(text -> listener.add(id, FindingKind.NOT_STARTABLE, text));
+    problem.ifPresent(listener::add);
     return problem.isEmpty();
   }
 
-  private Located failedToStart(RuntimeException thrown) {
+  private Finding failedToStart(RuntimeException thrown) {
     List<String> lines = new ArrayList<>(List.of("start threw " + thrown));
     ProgramFrames.lines(thrown.getStackTrace()).forEach(line -> lines.add(line.toString()));
     log(String.join("\n\tat ", lines));
-    return Located.of(id + " can't be started: ", ProgramFrames.describe(thrown));
+    Located text = Located.of(id + " can't be started: ", ProgramFrames.describe(thrown));
+    return new Finding(FindingKind.NOT_STARTABLE, Optional.of(id), text);
   }
 
   /**
@@ -135,6 +160,7 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
 
   void resume() {
     paused = false;
+    threads.resumed();
     waitingMessages = 0;
     while (!waiting.isEmpty() && !loop.isStopped()) {
       waiting.poll().run();
@@ -143,7 +169,12 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
 
   void stop() {
     outputs.end();
+    threads.stop();
     waiting.clear();
+  }
+
+  Optional<Located> longWait() {
+    return threads.longWait();
   }
 
   NodeOutputs outputs() {
@@ -163,8 +194,10 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
     // As in a process, a node has names of its own, which differ from equal ones if compared by ==.
     boolean names = packet.type().equals("init") || packet.type().equals("topology");
     Message message = names ? packet.decoded() : packet.message();
+    Runnable receive = () -> runtime.receive(message);
     runOrQueue(
-        () -> observer.handles(id, packet, () -> runtime.receive(message)),
+        message,
+        () -> observer.handles(id, packet, () -> threads.run(message, receive)),
         () -> "handling " + packet.text());
     return true;
   }
@@ -172,6 +205,12 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
   @Override
   public String id() {
     return id;
+  }
+
+  /** A process on two processors has two such threads, and chooses between them like this. */
+  @Override
+  public String handlerOf(String sender) {
+    return sender.hashCode() % 2 == 0 ? "handler-0" : "handler-1";
   }
 
   @Override
@@ -276,12 +315,28 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
     }
     write(entry.text());
     if (entry instanceof LogEntry.Failure failure) {
-      LoggedException thrown = LoggedException.of(id, failure).at(loop.now());
-      recentLog.add(thrown);
-      observer.threw(thrown, LoggedException.Thrown.of(failure.thrown()).reason());
+      threw(LoggedException.of(id, failure), failure.thrown());
     } else {
       observer.reports(id, entry);
     }
+  }
+
+  @Override
+  public void died(Throwable thrown, boolean isTask) {
+    StringWriter trace = new StringWriter();
+    thrown.printStackTrace(new PrintWriter(trace));
+    write(
+        "an exception ended a "
+            + (isTask ? "periodic task" : "thread")
+            + "\n"
+            + trace.toString().strip());
+    threw(LoggedException.ofThread(id, thrown, isTask), thrown);
+  }
+
+  private void threw(LoggedException logged, Throwable thrown) {
+    LoggedException timed = logged.at(loop.now());
+    recentLog.add(timed);
+    observer.threw(timed, LoggedException.Thrown.of(thrown).reason());
   }
 
   private void write(String text) {
@@ -311,32 +366,34 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
               + MAX_TIMERS
               + " timer tasks within 1 ms. A timer that reschedules itself needs a delay");
     } else {
-      observer.fires(id, task);
+      observer.fires(id, task, () -> threads.run(task, task));
     }
   }
 
   /**
-   * Runs code of the program, now or when the node resumes.
+   * Runs code of the program, as soon as the node is not paused and the thread for it is free.
    *
+   * @param cause a message, or a timer's task
    * @param words what the code does, for messages
    */
-  private void runOrQueue(Runnable code, Supplier<String> words) {
+  private void runOrQueue(Object cause, Runnable code, Supplier<String> words) {
     if (outputs.isOver()) {
       return;
     }
     if (paused) {
-      waiting.add(() -> call(code, words));
+      waiting.add(() -> runOrQueue(cause, code, words));
     } else {
-      call(code, words);
+      threads.whenFree(cause, () -> call(code, words));
     }
   }
 
   private void call(Runnable code, Supplier<String> words) {
     firing = null;
     outputs.callBegins();
-    guard
-        .call(this, words, code)
-        .ifPresent(problem -> listener.add(id, FindingKind.PROGRAM_FAILED, problem));
+    if (guard.call(this, words, code).orElse(null) instanceof Finding problem) {
+      threads.stop();
+      listener.add(problem);
+    }
   }
 
   /** A timer. If its node is paused when it is due, it fires when the node resumes. */
@@ -355,7 +412,10 @@ final class SimulatedNode implements Environment, Network.Endpoint, GuardedNode 
 
     @Override
     public void run() {
-      runOrQueue(this::fireUnlessCancelled, () -> "running a timer task");
+      runOrQueue(
+          task,
+          this::fireUnlessCancelled,
+          () -> task instanceof Alarm ? "running a thread" : "running a timer task");
     }
 
     @Override

@@ -1,11 +1,13 @@
 package glomers.workbench.cluster;
 
-import glomers.common.node.Environment;
 import glomers.common.node.LogEntry;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.NodeRuntime;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
+import glomers.workbench.concurrent.NodeThreads;
+import glomers.workbench.concurrent.ThreadObserver;
+import glomers.workbench.concurrent.ThreadUse;
 import glomers.workbench.guard.GuardedEnvironment;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.loop.EventLoop;
@@ -43,7 +45,7 @@ public final class SmallCluster {
   private final ProgramGuard guard;
   private final Surroundings surroundings;
   private final EventLoop loop = EventLoop.virtual();
-  private final Map<String, NodeRuntime> nodes = new LinkedHashMap<>(); // holds the started nodes
+  private final Map<String, Member> nodes = new LinkedHashMap<>(); // holds the started nodes
   private final NavigableMap<EventLoop.Event, NodeTask> waiting = new TreeMap<>();
   private int tasksRun;
   private boolean hasAskedService;
@@ -51,28 +53,33 @@ public final class SmallCluster {
   /**
    * A unit of work on a node: its startup, the handling of a message, or a timer's task.
    *
-   * @param message the message to handle; empty for a timer
+   * @param cause the message to handle, or the timer's task
    */
-  public record NodeTask(String node, Optional<Message> message, Runnable code) {
+  public record NodeTask(String node, Object cause, Runnable code) {
+    /** Returns the message to handle; empty for a timer. */
+    public Optional<Message> message() {
+      return cause instanceof Message message ? Optional.of(message) : Optional.empty();
+    }
+
     public boolean isStart() {
-      return message.filter(first -> first.body() instanceof Body.Init).isPresent();
+      return message().filter(first -> first.body() instanceof Body.Init).isPresent();
     }
 
     /** Returns the sender of the message, or the node itself for a timer. */
     public String sender() {
-      return message.map(Message::src).orElse(node);
+      return message().map(Message::src).orElse(node);
     }
 
     /** Describes this task for the user. */
     public String words() {
-      return message
+      return message()
           .map(handled -> "handling " + Packet.of(handled).text())
           .orElse("running a timer task");
     }
   }
 
   /** Callbacks that let a check act as the network and the clients, and observe the nodes. */
-  public interface Surroundings {
+  public interface Surroundings extends ThreadObserver {
     /** Returns how many nanoseconds the message takes to arrive, or empty to drop the message. */
     OptionalLong latency(Message message);
 
@@ -173,57 +180,90 @@ public final class SmallCluster {
     return found.map(waiting::remove);
   }
 
-  /** Returns a node's runtime, starting the node first if necessary. */
-  public NodeRuntime start(String id) {
-    NodeRuntime known = nodes.get(id);
-    if (known != null) {
-      return known;
+  /** Starts a node, unless it has started already. */
+  public void start(String id) {
+    if (nodes.containsKey(id)) {
+      return;
     }
-    NodeRuntime node = new NodeRuntime(new GuardedEnvironment(new NodeEnvironment(id), guard));
+    Member node = new Member(id);
     nodes.put(id, node);
     Message init = Message.request(CLIENT, id, 0, new Body.Init(id, ids));
     Runnable start =
         () -> {
-          program.get().start(node.node(), args);
-          node.receive(init);
+          node.threads.run(NodeThreads.START, () -> program.get().start(node.runtime.node(), args));
+          node.threads.whenFree(init, () -> node.receive(init));
         };
-    surroundings.run(new NodeTask(id, Optional.of(init), start));
+    surroundings.run(new NodeTask(id, init, start));
     Body topology = new Body.Topology(Topology.TOTAL.neighbours(ids));
-    surroundings.run(arrival(Message.request(CLIENT, id, 0, topology)));
-    return node;
+    run(arrival(Message.request(CLIENT, id, 0, topology)));
+  }
+
+  /** Only makes and starts the program, on a node that gets no message. */
+  void startWith(TrialStart.StartCall call) {
+    Member node = new Member(ids.getFirst());
+    call.run(node.runtime.node(), node.threads);
   }
 
   /** Creates a task that delivers {@code message} to its destination, without scheduling it. */
   public NodeTask arrival(Message message) {
     String id = message.dest();
-    return new NodeTask(id, Optional.of(message), () -> start(id).receive(message));
+    Runnable code =
+        () -> {
+          start(id);
+          nodes.get(id).receive(message);
+        };
+    return new NodeTask(id, message, code);
+  }
+
+  /** Passes a task to the surroundings, as soon as no earlier task of its sender is waiting. */
+  public void run(NodeTask task) {
+    start(task.node); // start the node first, so that its startup is not part of this task
+    nodes.get(task.node).threads.whenFree(task.cause, () -> surroundings.run(task));
   }
 
   private EventLoop.Event schedule(long delay, NodeTask task) {
-    NodeTask later = new NodeTask(task.node, task.message, surroundings.wrapDeferred(task.code));
+    NodeTask later = new NodeTask(task.node, task.cause, surroundings.wrapDeferred(task.code));
     EventLoop.Event event = loop.after(delay, this::runFirst);
     waiting.put(event, later);
     return event;
   }
 
   private void runFirst() {
-    NodeTask task = waiting.pollFirstEntry().getValue();
-    start(task.node); // start the node first, so that its startup is not part of this task
-    surroundings.run(task);
+    run(waiting.pollFirstEntry().getValue());
     if (++tasksRun >= maxTasks) {
       loop.stop();
     }
   }
 
   /** Connects one node's program to this cluster's network and virtual clock. */
-  private final class NodeEnvironment implements Environment {
+  private final class Member implements NodeThreads.Host {
     private final String id;
     private final RandomGenerator random;
+    private final NodeRuntime runtime;
+    private final NodeThreads threads;
     private final StringBuilder unsynced = new StringBuilder();
 
-    NodeEnvironment(String id) {
+    Member(String id) {
       this.id = id;
       random = RandomStreams.stream(0, "node " + id);
+      runtime = new NodeRuntime(new GuardedEnvironment(this, guard));
+      RandomGenerator ofThreads = RandomStreams.stream(0, "threads of " + id);
+      threads = new NodeThreads(ThreadUse.of(program), this, guard, surroundings, ofThreads);
+    }
+
+    void receive(Message message) {
+      threads.run(message, () -> runtime.receive(message));
+    }
+
+    /** As on a machine with many processors, no two senders share a thread. */
+    @Override
+    public String handlerOf(String sender) {
+      return "handler of " + sender;
+    }
+
+    @Override
+    public void died(Throwable thrown, boolean isTask) {
+      surroundings.onException(LoggedException.ofThread(id, thrown, isTask));
     }
 
     @Override
@@ -240,7 +280,8 @@ public final class SmallCluster {
 
     @Override
     public Timer runLater(Duration delay, Runnable task) {
-      EventLoop.Event event = schedule(delay.toNanos(), new NodeTask(id, Optional.empty(), task));
+      EventLoop.Event event =
+          schedule(delay.toNanos(), new NodeTask(id, task, () -> threads.run(task, task)));
       return () -> {
         loop.cancel(event);
         waiting.remove(event);

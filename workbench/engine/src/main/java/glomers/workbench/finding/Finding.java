@@ -84,6 +84,12 @@ public record Finding(
     return new Finding(what, node, message, locations, value, excuse, error, subject);
   }
 
+  /** The same finding, with its cause on a line of its own. */
+  public Finding withCause(Located cause) {
+    Located text = Located.of(located(), "\n", cause);
+    return new Finding(what, node, text.text(), text.locations(), value, excuse, error, subject);
+  }
+
   public Finding withValue(long value) {
     return new Finding(
         what, node, message, locations, OptionalLong.of(value), excuse, error, subject);

@@ -214,6 +214,8 @@ public enum FindingKind {
   /** Like {@link #NO_FINAL_READ}, but the network or the machine may be the cause. */
   SLOW_FINAL_READ("slow-final-read", UNKNOWN),
   UNFINISHED("unfinished", UNKNOWN),
+  /** The program does something that a simulation can't imitate, and may well be correct. */
+  NOT_SIMULATED("not-simulated", "", UNKNOWN, ENDS),
   STOPPED("stopped", UNKNOWN),
   RATE_NOT_REACHED("rate-not-reached", STRICT),
   BUSY_MACHINE("busy-machine", NOTE),

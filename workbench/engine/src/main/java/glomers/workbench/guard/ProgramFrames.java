@@ -26,7 +26,7 @@ public final class ProgramFrames {
    * Returns a preposition and the innermost line of the program's source, such as {@code " at
    * Node.java:12, in broadcast"}; empty if the stack has no such line.
    */
-  static Located place(String preposition, StackTraceElement[] stack) {
+  public static Located place(String preposition, StackTraceElement[] stack) {
     return innermost(stack)
         .map(frame -> Located.of(preposition, line(frame), method(frame)))
         .orElse(Located.EMPTY);
@@ -66,7 +66,7 @@ public final class ProgramFrames {
 
   private static Stream<StackTraceElement> ofProgram(StackTraceElement[] stack) {
     return Arrays.stream(stack)
-        .filter(frame -> !isLibrary(frame) && !isOurs(frame))
+        .filter(frame -> !isLibrary(frame.getClassName()) && !isOurs(frame.getClassName()))
         .filter(frame -> !frame.getClassName().contains("$$Lambda")) // generated, without a source
         .filter(frame -> !frame.getMethodName().contains(ADDED));
   }
@@ -82,9 +82,9 @@ public final class ProgramFrames {
   /** Whether the program's code was the innermost, libraries aside. */
   static boolean isInnermost(StackTraceElement[] stack) {
     return Arrays.stream(stack)
-        .filter(frame -> !isLibrary(frame))
+        .filter(frame -> !isLibrary(frame.getClassName()))
         .findFirst()
-        .map(frame -> !isOurs(frame))
+        .map(frame -> !isOurs(frame.getClassName()))
         .orElse(false);
   }
 
@@ -97,16 +97,16 @@ public final class ProgramFrames {
     return name.startsWith("<") || name.matches("new|static") ? "" : ", in " + name;
   }
 
-  private static boolean isLibrary(StackTraceElement frame) {
-    return LIBRARIES.stream().anyMatch(frame.getClassName()::startsWith);
+  /** Whether a class belongs to the JDK or to Jackson. */
+  public static boolean isLibrary(String className) {
+    return LIBRARIES.stream().anyMatch(className::startsWith);
   }
 
   /**
-   * Whether a frame is in {@code common} or the workbench. A class loader can't tell, because the
+   * Whether a class is in {@code common} or the workbench. A class loader can't tell, because the
    * parts share ours, and a frame from a process's log has none.
    */
-  private static boolean isOurs(StackTraceElement frame) {
-    String name = frame.getClassName();
+  public static boolean isOurs(String name) {
     return name.startsWith("glomers.common.")
         || (name.startsWith("glomers.workbench.")
             && !HOLDS_PROGRAM.computeIfAbsent(name, ProgramFrames::holdsProgram));

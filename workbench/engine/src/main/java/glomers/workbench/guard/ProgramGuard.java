@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 
 /**
  * Makes a simulation's calls into its program, and turns what goes wrong in a call into a problem
- * to report: an uncaught error, a blocking call, endless sending, or a thread of the program's own.
- * A {@link CallWatchdog} limits the time of each call.
+ * to report: an uncaught error, a blocking call, endless sending, or what no simulation offers. A
+ * {@link CallWatchdog} limits the time of each call.
  *
  * <p>One guard is for one simulation. Each method says which thread calls it.
  */
@@ -33,8 +33,14 @@ public final class ProgramGuard {
 
   private static final int SENDS_PER_CALL = 100;
 
+  private static final String BLOCKING =
+      ". While a handler, a callback or a timer task waits, the messages or timers behind it wait,"
+          + " too. To handle a reply when it arrives, use node.rpc(…).thenAccept(reply -> …) or"
+          + " whenComplete((reply, failure) -> …). "
+          + ProgramHooks.START_A_THREAD;
+
   private static final GuardedNode TRIAL = () -> "an initializer";
-  private static final ThreadLocal<ProgramGuard> CURRENT = new ThreadLocal<>();
+  private static final CarrierLocal<ProgramGuard> CURRENT = new CarrierLocal<>(null);
 
   /**
    * Whether any call in this JVM was abandoned or halted. Until then, loops need no other check.
@@ -47,7 +53,8 @@ public final class ProgramGuard {
   private long sendAllowance = MAX_SENDS;
   private long sends; // in the running call
   private boolean isHalted; // whether the running call must have no further effect
-  private volatile Located refused; // null unless the program used what no simulation offers
+  private volatile Finding refused; // null unless the program has blocked, or can't be simulated
+  private volatile Carried carried; // null unless a simulated thread has its turn
   private final PrintedLines stdout = new PrintedLines(line -> node.printed(line, true));
   private final PrintedLines stderr = new PrintedLines(line -> node.printed(line, false));
   private boolean hasPrinted;
@@ -55,6 +62,14 @@ public final class ProgramGuard {
 
   private final Orders orders;
   private Optional<ProgramGuard> around = Optional.empty(); // of a trial, that of its simulation
+
+  /** A virtual thread of a node, which runs on top of the simulation's thread. */
+  public interface Carried {
+    Thread thread();
+
+    /** Whether the thread may wait for a future, a queue, or any other object. */
+    boolean mayWaitFor(Object target);
+  }
 
   /** A guard for code that runs without a scenario. */
   public ProgramGuard() {
@@ -114,7 +129,7 @@ public final class ProgramGuard {
       HeapWatch.releaseReserve();
       throw e;
     } finally {
-      CURRENT.remove();
+      CURRENT.set(null);
     }
   }
 
@@ -125,13 +140,13 @@ public final class ProgramGuard {
    * @return the problem, if the program can't continue; a program logs an exception that it throws,
    *     and continues
    */
-  public Optional<Located> call(GuardedNode of, Supplier<String> does, Runnable code) {
+  public Optional<Finding> call(GuardedNode of, Supplier<String> does, Runnable code) {
     boolean isNested = watchdog.isInCall(); // a node that starts lazily does so in another call
     node = of;
     doing = does;
     sends = 0;
     advance(true);
-    Optional<Located> problem = Optional.empty();
+    Optional<Finding> problem = Optional.empty();
     try {
       code.run();
     } catch (AbandonedError e) {
@@ -175,27 +190,25 @@ public final class ProgramGuard {
     Thread thread = watchdog.thread();
     if (thread != null && current != null && current != this && !current.isTrial()) {
       throw current.halt(
-          Located.of(
-              "the program used a Node object from another run",
-              ProgramFrames.atCaller(),
-              ". Simulated runs share one JVM, so"
-                  + " anything registered with the JDK, such as a logger's handler, outlives its run."
-                  + " Remove that registration, or run real processes with test or learn --real"));
+          current.failed(
+              Located.of(
+                  "the program used a Node object from another run",
+                  ProgramFrames.atCaller(),
+                  ". Simulated runs share one JVM, so"
+                      + " anything registered with the JDK, such as a logger's handler, outlives its run."
+                      + " Remove that registration, or run real processes with test or learn --real")));
     }
     endIfStopped();
     Thread user = Thread.currentThread();
     if (thread != null && user != thread && current != this) {
-      String text =
-          "the program used its Node object from another thread, '"
-              + user.getName()
-              + "'. In a simulation, code may run only in handlers, timers and callbacks";
-      refused = Located.of(text);
+      String text = "the program used its Node object from a real thread, '" + user.getName() + "'";
+      refused = notSimulated(Located.of(text));
       throw new IllegalStateException(text);
     }
   }
 
   /** Throws an error if the simulation was abandoned, or if the running call was halted. */
-  void endIfStopped() {
+  public void endIfStopped() {
     if (around.orElse(this).watchdog.isAbandoned()) {
       throw new AbandonedError();
     } else if (isHalted) {
@@ -207,11 +220,42 @@ public final class ProgramGuard {
    * Makes the running call fail, and returns the error that ends it. The call can't send, print or
    * log any more, so the error stays out of the node's log even if a future captures it.
    */
-  Error halt(Located problem) {
+  private Error halt(Finding problem) {
     refused = isHalted ? refused : problem;
+    endCall();
+    return new HaltedError();
+  }
+
+  /** Lets the running call have no further effect, and ends it at its next method or loop. */
+  public void endCall() {
     isHalted = true;
     anyStopped = true;
-    return new HaltedError();
+  }
+
+  /** Halts the running call, because one of the node's own threads waits for a reply. */
+  public Error blocked(Located place) {
+    return halt(failed(Located.of(node.id() + " made a blocking call", place, BLOCKING)));
+  }
+
+  /** Halts the running call, because the program does what a simulation can't imitate. */
+  public Error refuse(Located what) {
+    return halt(notSimulated(what));
+  }
+
+  /** Ends the initializers that run {@linkplain #onTrial on trial}, if any do. */
+  public static void endTrial() {
+    if (CURRENT.get() instanceof ProgramGuard guard && guard.isTrial()) {
+      throw guard.refuse(Located.EMPTY);
+    }
+  }
+
+  /** Sets the thread that has its turn; null between turns. */
+  public void carry(Carried thread) {
+    carried = thread;
+  }
+
+  Optional<Carried> carried() {
+    return Optional.ofNullable(carried);
   }
 
   /** Counts a message that the running call sends, and abandons a call that never stops sending. */
@@ -235,7 +279,7 @@ public final class ProgramGuard {
     CURRENT.set(trial);
     try {
       boolean[] result = {false};
-      Optional<Located> problem =
+      Optional<Finding> problem =
           trial.call(TRIAL, () -> "", () -> result[0] = code.test(trial.orders.constants));
       trial.endIfStopped(); // the initializer's class has wrapped the error that ended it
       return result[0] && problem.isEmpty() && !trial.hasPrinted;
@@ -263,7 +307,7 @@ public final class ProgramGuard {
     try {
       code.run();
     } finally {
-      CURRENT.remove();
+      CURRENT.set(null);
     }
   }
 
@@ -323,23 +367,44 @@ public final class ProgramGuard {
    * @param limit the limit that it exceeded, such as "within 2 s"
    */
   private Finding overrun(String limit) {
-    Thread thread = watchdog.thread();
+    Optional<Thread> simulated = carried().map(Carried::thread);
+    Thread thread = simulated.orElse(watchdog.thread());
     Located place = ProgramFrames.place(" at ", thread.getStackTrace());
+    boolean isRunning = thread.getState() == Thread.State.RUNNABLE;
+    if (simulated.isPresent() && !isRunning) { // such as a wait in a static initializer
+      return notSimulated(Located.of("the JVM can't suspend the thread that waits", place));
+    }
     Located text =
         Located.of(
             node.id() + " did not finish " + words() + " " + limit,
-            ". Its thread was "
-                + (thread.getState() == Thread.State.RUNNABLE ? "running" : "waiting"),
+            ". Its thread was " + (isRunning ? "running" : "waiting"),
             place,
-            ". All nodes of a simulation share one thread, so the test can't continue. Look for"
-                + " an infinite loop or a blocking call");
+            simulated.isPresent()
+                ? ". Virtual time stands still while code runs, so the test can't continue. Look"
+                    + " for a loop that neither ends, sleeps nor waits"
+                : ". All nodes of a simulation share one thread, so the test can't continue. Look"
+                    + " for an infinite loop or a blocking call");
     return new Finding(FindingKind.HANDLER_TIMEOUT, Optional.of(node.id()), text);
   }
 
-  private Located threw(String what, Error e) {
-    return Located.of(
-        node.id() + " " + what + " while " + words(),
-        ProgramFrames.place(", at ", e.getStackTrace()));
+  private Finding threw(String what, Error e) {
+    return failed(
+        Located.of(
+            node.id() + " " + what + " while " + words(),
+            ProgramFrames.place(", at ", e.getStackTrace())));
+  }
+
+  private Finding failed(Located text) {
+    return new Finding(FindingKind.PROGRAM_FAILED, Optional.of(node.id()), text);
+  }
+
+  private Finding notSimulated(Located what) {
+    Located text =
+        Located.of(
+            node.id() + " can't be simulated: ",
+            what,
+            ". To run real processes, use test or learn --real");
+    return new Finding(FindingKind.NOT_SIMULATED, Optional.of(node.id()), text);
   }
 
   private String words() {

@@ -1,6 +1,5 @@
 package glomers.workbench.guard;
 
-import glomers.workbench.finding.Located;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -10,6 +9,10 @@ import java.util.concurrent.Future;
  * current thread's {@link ProgramGuard}, if there is one. Thread-safe.
  */
 public final class ProgramHooks {
+  /** The advice for code that waits on one of the node's own threads. */
+  public static final String START_A_THREAD =
+      "To wait without holding up the node, start a thread: Thread.startVirtualThread(() -> …)";
+
   private ProgramHooks() {}
 
   /**
@@ -26,8 +29,8 @@ public final class ProgramHooks {
   }
 
   /**
-   * Ends the current call if it is about to wait for another thread, which a simulation does not
-   * have.
+   * Ends the current call if one of the node's own threads is about to wait for a reply. If the
+   * node's threads are not simulated, any wait ends the call.
    *
    * @param target a future, a queue or a latch; or a condition or a monitor, which always waits
    * @throws Error if the call would wait
@@ -39,15 +42,9 @@ public final class ProgramHooks {
             || (target instanceof BlockingQueue<?> queue && !queue.isEmpty())
             || (target instanceof CountDownLatch latch && latch.getCount() == 0);
     ProgramGuard guard = isReady || target == null ? null : ProgramGuard.running().orElse(null);
-    if (guard != null) {
+    if (guard != null && guard.carried().filter(it -> it.mayWaitFor(target)).isEmpty()) {
       guard.node().blocked();
-      throw guard.halt(
-          Located.of(
-              guard.node().id() + " made a blocking call",
-              ProgramFrames.atCaller(),
-              ". In a simulation, blocking stops all nodes and the clock. To handle a reply when"
-                  + " it arrives, use node.rpc(…).thenAccept(reply -> …) or whenComplete((reply,"
-                  + " failure) -> …)"));
+      throw guard.blocked(ProgramFrames.atCaller());
     }
   }
 }

@@ -41,6 +41,7 @@ public record OurProgram(
           exercise(C3A, "queue", "one node: a queue without a lock"),
           exercise(C3B, "topology", "relay once to each neighbour"),
           exercise(C3B, "patient", "acknowledge when every peer has it"),
+          exercise(C3C, "threads", "relay; retry in a thread that sleeps"),
           exercise(C3C, "backoff", "retry less and less often"),
           exercise(C3C, "antientropy", "compare values with a random peer"),
           exercise(C3C, "batch", "retry in batches"),

@@ -8,93 +8,26 @@ import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
+import glomers.workbench.concurrent.JdkCall;
+import glomers.workbench.concurrent.RefusedCalls;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
 
 /**
- * Finds the calls of a program that a simulation does not offer: threads, waiting, the machine's
- * clock, random numbers without the seed, and the end of the process. It sees calls of the JDK in
- * the program's source, not what a call does inside of the JDK or by reflection. Used for one file.
+ * Finds the {@linkplain RefusedCalls calls that a simulation does not offer}. It sees calls of the
+ * JDK in the program's source, not what a call does inside of the JDK or by reflection. Used for
+ * one file.
  */
 final class SimulationRules extends TreePathScanner<Void, Void> {
-  private static final String THREAD =
-      "can use another thread or process, but simulated code must run in handlers,"
-          + " timers or callbacks\nTo do something later: node.runLater(delay, task) or node.every(interval, task)";
-
-  private static final String WAITING =
-      "can pause the thread, which would freeze all nodes and the clock in a simulation\n"
-          + "To do something later: node.runLater(delay, task) or node.every(interval, task)";
-
-  private static final String CLOCK =
-      "reads the machine's clock, but a simulation has its own clock\n"
-          + "To read the simulated clock: node.nanoTime()";
-
-  private static final String RANDOM =
-      "uses random numbers that do not depend on the simulation's seed\n"
-          + "For repeatable random numbers: node.random()";
-
-  private static final String EXIT =
-      "exits the process, but all nodes of a simulation share one process";
-
-  /**
-   * Methods that are refused.
-   *
-   * @param owner a class or interface; a method of a subclass is a method of it
-   * @param methods regular expression for their names; constructors are {@code <init>}
-   */
-  private record Rule(String owner, String methods, String message) {}
-
-  private static final List<Rule> RULES =
-      List.of(
-          new Rule("java.lang.Thread", "sleep|join|yield", WAITING),
-          new Rule(
-              "java.lang.Thread", "<init>|start|startVirtualThread|ofVirtual|ofPlatform", THREAD),
-          new Rule("java.util.concurrent.Executors", "new.*", THREAD),
-          new Rule("java.util.concurrent.Executor", "<init>|commonPool|execute|submit", THREAD),
-          new Rule("java.util.Timer", "<init>", THREAD),
-          new Rule(
-              "java.util.concurrent.CompletionStage",
-              ".*Async|delayedExecutor|orTimeout|completeOnTimeout",
-              THREAD),
-          new Rule("java.util.Collection", "parallelStream", THREAD),
-          new Rule("java.util.stream.BaseStream", "parallel", THREAD),
-          new Rule("java.util.stream.Gatherers", "mapConcurrent", THREAD),
-          new Rule("java.lang.ProcessBuilder", "start", THREAD),
-          new Rule("java.lang.Object", "wait", WAITING),
-          new Rule("java.util.concurrent.TimeUnit", "sleep", WAITING),
-          new Rule("java.util.concurrent.locks.LockSupport", "park.*", WAITING),
-          new Rule("java.util.concurrent.locks.Condition", "await.*", WAITING),
-          new Rule("java.util.concurrent.CountDownLatch", "await", WAITING),
-          new Rule("java.util.concurrent.Future", "get", WAITING),
-          new Rule("java.lang.System", "nanoTime|currentTimeMillis", CLOCK),
-          new Rule("java.time.InstantSource", "system.*|tick.*", CLOCK),
-          new Rule("java.time.chrono.Chronology", "dateNow", CLOCK),
-          new Rule("java.util.Calendar", "getInstance", CLOCK),
-          new Rule("java.time.temporal.TemporalAccessor", "now", CLOCK),
-          new Rule("java.util.Date", "<init>", CLOCK),
-          new Rule("java.lang.Math", "random", RANDOM),
-          new Rule("java.util.random.RandomGenerator", "<init>|current|getDefault|of", RANDOM),
-          new Rule("java.util.UUID", "randomUUID", RANDOM),
-          new Rule("java.util.Collections", "shuffle", RANDOM),
-          new Rule("java.lang.System", "exit", EXIT),
-          new Rule("java.lang.Runtime", "exit|halt", EXIT));
-
-  /** Without a timeout, whether their methods wait shows only when they run. */
-  private static final Set<String> WITH_TIMEOUT =
-      Set.of(
-          "java.lang.Object",
-          "java.util.concurrent.locks.Condition",
-          "java.util.concurrent.CountDownLatch",
-          "java.util.concurrent.Future");
-
   private final CompilationUnitTree unit;
   private final SourceFile source;
   private final Trees trees;
@@ -122,57 +55,45 @@ final class SimulationRules extends TreePathScanner<Void, Void> {
 
   @Override
   public Void visitMethodInvocation(MethodInvocationTree tree, Void unused) {
-    check(tree, tree.getArguments().size());
+    check(tree);
     return super.visitMethodInvocation(tree, unused);
   }
 
   @Override
   public Void visitNewClass(NewClassTree tree, Void unused) {
-    check(tree, tree.getArguments().size());
+    check(tree);
     return super.visitNewClass(tree, unused);
   }
 
   @Override
   public Void visitMemberReference(MemberReferenceTree tree, Void unused) {
-    check(tree, 0);
+    check(tree);
     return super.visitMemberReference(tree, unused);
   }
 
-  private void check(Tree tree, int arguments) {
+  private void check(Tree tree) {
     Element called = trees.getElement(getCurrentPath());
-    if (called == null || !(called.getEnclosingElement() instanceof TypeElement owner)) {
+    if (!(called instanceof ExecutableElement method)
+        || !(called.getEnclosingElement() instanceof TypeElement owner)) {
       return;
     }
-    rule(called, owner, arguments).ifPresent(rule -> report(tree, called, owner, rule));
+    // An anonymous class has a constructor of its own, which calls that of its superclass.
+    boolean isInherited =
+        owner.getSimpleName().isEmpty() && called.getKind() == ElementKind.CONSTRUCTOR;
+    TypeElement declaring =
+        isInherited ? (TypeElement) types.asElement(owner.getSuperclass()) : owner;
+    JdkCall call =
+        new JdkCall(
+            JdkCall.classNamed(elements.getBinaryName(declaring).toString()),
+            called.getSimpleName().toString(),
+            method.getParameters().stream()
+                .map(it -> types.erasure(it.asType()).toString())
+                .toList(),
+            called.getModifiers().contains(Modifier.STATIC));
+    RefusedCalls.of(call).ifPresent(message -> report(tree, called, owner, message));
   }
 
-  private Optional<Rule> rule(Element called, TypeElement owner, int arguments) {
-    String name = called.getSimpleName().toString();
-    return RULES.stream()
-        .filter(rule -> name.matches(rule.methods))
-        .filter(rule -> isA(owner, rule.owner))
-        .filter(rule -> !isSeeded(owner, rule, arguments))
-        .filter(rule -> arguments > 0 || !WITH_TIMEOUT.contains(rule.owner))
-        .findFirst();
-  }
-
-  /** Whether the arguments hold what makes the call repeatable: a seed, a generator or a time. */
-  private static boolean isSeeded(TypeElement owner, Rule rule, int arguments) {
-    boolean shuffle = owner.getQualifiedName().contentEquals("java.util.Collections");
-    boolean create = rule.owner.equals("java.util.random.RandomGenerator");
-    boolean date = rule.owner.equals("java.util.Date");
-    return shuffle && arguments == 2 || (create || date) && arguments > 0;
-  }
-
-  private boolean isA(TypeElement type, String name) {
-    TypeElement wanted = elements.getTypeElement(name);
-    return wanted != null
-        && (name.equals("java.lang.Object") // of which every class is a subclass
-            ? type.equals(wanted)
-            : types.isSubtype(types.erasure(type.asType()), types.erasure(wanted.asType())));
-  }
-
-  private void report(Tree tree, Element called, TypeElement owner, Rule rule) {
+  private void report(Tree tree, Element called, TypeElement owner, String message) {
     String call =
         called.getKind() == ElementKind.CONSTRUCTOR
             ? "new " + (tree instanceof NewClassTree made ? made.getIdentifier() : owner)
@@ -183,8 +104,8 @@ final class SimulationRules extends TreePathScanner<Void, Void> {
     }
     long line = unit.getLineMap().getLineNumber(position);
     long column = unit.getLineMap().getColumnNumber(position);
-    if (reported.add(line + " " + rule.message)) { // once for new Thread(…).start()
-      problems.add(SourceProblem.at(source, line, column, call + " " + rule.message));
+    if (reported.add(line + " " + message)) { // once for new Thread(…).start()
+      problems.add(SourceProblem.at(source, line, column, call + " " + message));
     }
   }
 

@@ -234,7 +234,7 @@ public record Outcome(
 
   /** The verdict on the test. */
   public Verdict verdict() {
-    if (stopped()) {
+    if (stopped() || has(FindingKind.NOT_SIMULATED)) {
       return Verdict.UNKNOWN;
     }
     if (findings.stream().anyMatch(this::makesInvalid)) {

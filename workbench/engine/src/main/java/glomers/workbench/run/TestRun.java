@@ -164,7 +164,7 @@ public final class TestRun {
     } else if (completed) {
       cluster.leftRunning().ifPresent(findings::add);
     }
-    return outcome();
+    return LongWaits.explain(outcome(), cluster);
   }
 
   /**

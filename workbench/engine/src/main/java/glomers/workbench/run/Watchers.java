@@ -212,7 +212,8 @@ final class Watchers implements Cluster.Listener {
   }
 
   private Silence unexamined(String node) {
-    return new Silence(waiting.words(node), lastWords(node), Excuse.NOTICEABLE);
+    String guess = cluster.longWait(node).isPresent() ? "" : waiting.words(node);
+    return new Silence(guess, lastWords(node), Excuse.NOTICEABLE);
   }
 
   /**

@@ -6,6 +6,7 @@ import glomers.common.node.Environment;
 import glomers.common.node.Node;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
+import glomers.workbench.concurrent.ThreadUse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.loop.EventLoop;
@@ -14,7 +15,6 @@ import glomers.workbench.run.SampleProgram;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class SimulatedNodeTest {
               loop.stop();
             }
           },
-          new SplittableRandom(1),
+          new SimulatedNode.Life(ThreadUse.NONE, 0, 0),
           new NodeLog() {
             @Override
             public void add(String name, long now, String text) {

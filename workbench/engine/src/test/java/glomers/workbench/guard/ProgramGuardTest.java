@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import glomers.workbench.finding.Finding;
-import glomers.workbench.finding.Located;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +65,7 @@ class ProgramGuardTest {
               for (int i = 0; i < 10; i++) {
                 guard.call(node, () -> "handling", () -> {});
               }
-              return guard.call(node, () -> "handling", floods).map(Located::text);
+              return guard.call(node, () -> "handling", floods).map(Finding::message);
             },
             overrun -> Optional.of(overrun.message()));
     assertThat(problem).get().asString().contains("100000 messages");
@@ -130,7 +129,7 @@ class ProgramGuardTest {
 
   private Optional<String> simulate(Runnable code) {
     return guard.run(
-        () -> guard.call(node, () -> "handling", code).map(Located::text),
+        () -> guard.call(node, () -> "handling", code).map(Finding::message),
         overrun -> Optional.of(overrun.message()));
   }
 }

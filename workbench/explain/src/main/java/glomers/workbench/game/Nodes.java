@@ -8,6 +8,7 @@ import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.cluster.NodeObserver;
 import glomers.workbench.cluster.SimulatedCluster;
+import glomers.workbench.concurrent.ThreadUse;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.game.Position.Detail;
 import glomers.workbench.game.Position.Mark;
@@ -63,7 +64,8 @@ final class Nodes implements NodeObserver {
     this.timeline = timeline;
     pending = new Timers(timeline);
     scenario.nodeIds().forEach(node -> fields.put(node, new NodeFields()));
-    Supplier<NodeProgram> nodes = timeline.isExamining() ? () -> watch(program.get()) : program;
+    Supplier<NodeProgram> nodes =
+        timeline.isExamining() ? ThreadUse.wrap(program, this::watch) : program;
     cluster = new SimulatedCluster(loop, nodes, args, scenario, NodeLog.NONE, this, guard);
   }
 
@@ -124,9 +126,10 @@ final class Nodes implements NodeObserver {
   }
 
   @Override
-  public void starts(String node) {
+  public void starts(String node, Runnable code) {
     starting = node;
     counts.put(node, new LinkedHashMap<>());
+    code.run();
   }
 
   @Override
@@ -135,15 +138,15 @@ final class Nodes implements NodeObserver {
   }
 
   @Override
-  public void fires(String node, Runnable task) {
+  public void fires(String node, Runnable task, Runnable code) {
     timers++;
     if (isOver) {
       return;
     }
     if (timeline.isExamining()) {
-      pending.fire(node, task, () -> examine(node, task));
+      pending.fire(node, task, () -> examine(node, code));
     } else {
-      examine(node, task);
+      examine(node, code);
     }
   }
 

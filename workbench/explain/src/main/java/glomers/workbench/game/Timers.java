@@ -1,6 +1,7 @@
 package glomers.workbench.game;
 
 import glomers.common.node.Environment;
+import glomers.workbench.concurrent.Alarm;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.game.Position.Detail;
@@ -64,7 +65,9 @@ final class Timers {
     String title =
         task instanceof Environment.Timeout
             ? node + " has waited too long for a reply"
-            : "A timer fires on " + node;
+            : Alarm.kindOf(task)
+                .map(kind -> "On " + node + ", " + kind.words())
+                .orElse("A timer fires on " + node);
     Event event = timeline.begin(Row.Kind.TIMER, title, node);
     event.line = timer.line;
     event.origin = timer.setter == null ? -1 : timer.setter.number;

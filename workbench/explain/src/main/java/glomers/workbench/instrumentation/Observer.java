@@ -2,8 +2,9 @@ package glomers.workbench.instrumentation;
 
 /**
  * Receives the accesses that a {@linkplain Rewriter rewritten} program performs on one thread. Each
- * {@code site} parameter is an index into {@link Rewriter#sites}. The rewritten program acquires no
- * monitors itself, so any mutual exclusion is up to the observer.
+ * {@code site} parameter is an index into {@link Rewriter#sites}. On threads that are not
+ * simulated, the rewritten program acquires no monitors, so any mutual exclusion is up to the
+ * observer.
  */
 public interface Observer {
   /** An observer that neither records nor alters anything. */

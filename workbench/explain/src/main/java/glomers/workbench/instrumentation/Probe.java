@@ -1,13 +1,15 @@
 package glomers.workbench.instrumentation;
 
+import glomers.workbench.concurrent.BasicCalls;
+import glomers.workbench.guard.CarrierLocal;
+
 /**
  * The entry points that a {@linkplain Rewriter rewritten} program calls to report its accesses.
  * Calls are forwarded to the current thread's {@link Observer}, which by default ignores them.
  * Thread-safe.
  */
 public final class Probe {
-  private static final ThreadLocal<Observer> OBSERVER =
-      ThreadLocal.withInitial(() -> Observer.NONE);
+  private static final CarrierLocal<Observer> OBSERVER = new CarrierLocal<>(Observer.NONE);
 
   private Probe() {}
 
@@ -25,14 +27,13 @@ public final class Probe {
   }
 
   public static void enter(Object monitor, int site) {
-    if (monitor == null) {
-      throw new NullPointerException("the lock of a synchronized block is null");
-    }
+    BasicCalls.enter(monitor);
     OBSERVER.get().enter(monitor, site);
   }
 
   public static void exit(Object monitor, int site) {
     OBSERVER.get().exit(monitor, site);
+    BasicCalls.exit(monitor);
   }
 
   public static void read(Object owner, int site) {

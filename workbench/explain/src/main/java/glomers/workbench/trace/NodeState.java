@@ -41,7 +41,12 @@ final class NodeState {
 
   /** Includes {@code object} in snapshots until {@link #forgetCaptured} is called. */
   void capture(String name, Object object) {
-    captured.put(name, object);
+    Object replaced = captured.put(name, object);
+    if (replaced != null
+        && replaced != object) { // its snapshot would make the new one look changed
+      fields = new LinkedHashMap<>(fields);
+      fields.remove(name + " ");
+    }
   }
 
   void forgetCaptured() {

@@ -7,7 +7,10 @@ import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.NodeObserver;
+import glomers.workbench.concurrent.Alarm;
+import glomers.workbench.concurrent.SimulatedThread;
 import glomers.workbench.finding.SourceLocation;
+import glomers.workbench.guard.CarrierLocal;
 import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.instrumentation.Observer;
@@ -28,13 +31,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Supplier;
 
 /**
  * One run of a probed program. Divides the run into events, and notifies an observer of each event
  * and of the program's calls to its environment. Single-use.
  */
 final class Replay implements NodeObserver {
-  private static final ThreadLocal<Replay> CURRENT = new ThreadLocal<>();
+  private static final CarrierLocal<Replay> CURRENT = new CarrierLocal<>(null);
 
   /** The overhead of one event, measured in probes. It counts towards the work limit. */
   private static final int WORK_PER_EVENT = 20;
@@ -47,7 +51,7 @@ final class Replay implements NodeObserver {
   private final Set<String> halted = new LinkedHashSet<>(); // crashed or blocked
   private final Map<String, LibraryDecisions> decisions = new LinkedHashMap<>(); // by node
   private final Map<Runnable, Integer> timerNumbers = new WeakHashMap<>(); // by task
-  private String startingNode = "";
+
   private long work;
   private int events;
   private int timers;
@@ -73,7 +77,8 @@ final class Replay implements NodeObserver {
   }
 
   Outcome run(Scenario scenario, Journal journal) {
-    return Simulation.observe(scenario, Starter::new, program.args(), journal, this, loop);
+    Supplier<NodeProgram> nodes = program.nodes().threadUse().declaredFor(Starter::new);
+    return Simulation.observe(scenario, nodes, program.args(), journal, this, loop);
   }
 
   /** Makes the run end once this many events have been scheduled. */
@@ -123,10 +128,10 @@ final class Replay implements NodeObserver {
   }
 
   @Override
-  public void starts(String node) {
-    startingNode = node;
+  public void starts(String node, Runnable code) {
     halted.remove(node);
     decisions.put(node, new LibraryDecisions());
+    runEvent(event(node, started.add(node) ? Kind.START : Kind.RESTART, "", 0), code);
   }
 
   @Override
@@ -142,17 +147,33 @@ final class Replay implements NodeObserver {
       return timer;
     }
     timerNumbers.put(task, ++timers);
-    observer.onAction(new Action.SetTimer(timers, delayNanos, offsetNanos));
-    return new NumberedTimer(timers, timer, observer);
+    Action.SetTimer set = new Action.SetTimer(timers, delayNanos, offsetNanos, Alarm.kindOf(task));
+    observer.onAction(set);
+    return set.isOfWait() ? timer : new NumberedTimer(timers, timer, observer);
   }
 
   @Override
-  public void fires(String node, Runnable task) {
+  public void starts(SimulatedThread thread) {
+    observer.starts(thread);
+  }
+
+  @Override
+  public void runs(SimulatedThread thread, Runnable turn) {
+    observer.runs(thread, turn);
+  }
+
+  @Override
+  public void queues() {
+    observer.queues();
+  }
+
+  @Override
+  public void fires(String node, Runnable task, Runnable code) {
     runEvent(
         task instanceof Timeout rpc
             ? event(node, Kind.TIMEOUT, rpc.dest(), rpc.msgId())
             : event(node, Kind.TIMER, "", timerNumbers.remove(task)),
-        task);
+        code);
   }
 
   @Override
@@ -214,13 +235,8 @@ final class Replay implements NodeObserver {
     try {
       code.run();
     } catch (RuntimeException | Error e) {
-      // The node's runtime has not logged this exception, so report it here.
-      if (!halted.contains(event.node()) && !(e instanceof ProgramGuard.HaltedError)) {
-        Throwable reported =
-            ProgramFrames.locationOf(e).isKnown() || e.getCause() == null ? e : e.getCause();
-        observer.onAction(
-            new Action.Throw(
-                reported.getClass().getSimpleName(), ProgramFrames.locationOf(reported), false));
+      if (!halted.contains(event.node())) {
+        reportUncaught(e);
       }
       throw e;
     } finally {
@@ -229,12 +245,23 @@ final class Replay implements NodeObserver {
     }
   }
 
-  private static void stopObserving() {
-    Probe.setObserver(Observer.NONE);
-    CURRENT.remove();
+  /** Reports an exception that the node's runtime has not logged. */
+  private void reportUncaught(Throwable e) {
+    if (!(e instanceof ProgramGuard.HaltedError)) {
+      Throwable reported =
+          ProgramFrames.locationOf(e).isKnown() || e.getCause() == null ? e : e.getCause();
+      observer.onAction(
+          new Action.Throw(
+              reported.getClass().getSimpleName(), ProgramFrames.locationOf(reported), false));
+    }
   }
 
-  /** Constructs the program inside the node's start event, so its constructor is observed too. */
+  private static void stopObserving() {
+    Probe.setObserver(Observer.NONE);
+    CURRENT.set(null);
+  }
+
+  /** Constructs and starts the program, and reports an exception that either step throws. */
   private final class Starter implements NodeProgram {
     @Override
     public String name() {
@@ -243,13 +270,14 @@ final class Replay implements NodeObserver {
 
     @Override
     public void start(Node node, List<String> args) {
-      runEvent(
-          event(startingNode, started.add(startingNode) ? Kind.START : Kind.RESTART, "", 0),
-          () -> {
-            NodeProgram instance = program.nodes().get();
-            observer.onProgramCreated(instance);
-            instance.start(node, args);
-          });
+      try {
+        NodeProgram instance = program.nodes().get();
+        observer.onProgramCreated(instance);
+        instance.start(node, args);
+      } catch (RuntimeException e) {
+        reportUncaught(e);
+        throw e;
+      }
     }
   }
 }

@@ -97,7 +97,9 @@ final class RowBuilder {
   }
 
   private boolean isShown(Effect effect) {
-    if (effect.id() == markedId || selector.isKey(effect)) {
+    if (effect.action() instanceof Action.SetTimer set && set.isOfWait()) {
+      return false;
+    } else if (effect.id() == markedId || selector.isKey(effect)) {
       return true;
     } else if (effect.is(Action.Condition.class)) {
       // Hide a condition such as `if (set.add(x))` when its state change already shows the outcome.
@@ -117,7 +119,9 @@ final class RowBuilder {
     Object detail =
         action instanceof Action.Change change
             ? change.name()
-            : action instanceof Action.Send || action instanceof Action.Log
+            : action instanceof Action.Send
+                    || action instanceof Action.Log
+                    || action instanceof Action.ThreadStep
                 ? descriptions.of(effect)
                 : "";
     boolean hasOwnRow = effect.id() == markedId && !effect.is(Action.Change.class);
@@ -138,7 +142,7 @@ final class RowBuilder {
     if (best.is(Action.Send.class)) {
       text += descriptions.destinations(group);
     } else if (best.is(Action.SetTimer.class) && selector.lap.isPresent()) {
-      text = (best.location().isKnown() ? "" : "node.every ") + text;
+      text = (best.location().isKnown() || !text.startsWith("sets") ? "" : "node.every ") + text;
       text += group.size() > 1 ? " and " + (group.size() - 1) + " more" : "";
     } else if (best.action() instanceof Action.Condition condition && best.id() != markedId) {
       text += describeFrequency(condition);
@@ -246,6 +250,8 @@ final class RowBuilder {
     boolean isTimed = kind == Kind.TIMER || kind == Kind.TIMEOUT;
     if (execution.endedByCrash) {
       return "the node crashes here";
+    } else if (execution.has(Action.ThreadStep.class)) {
+      return ""; // the steps of its threads say how it ends
     } else if (kind == Kind.TIMEOUT && execution.method == null) {
       return execution.skippedCallback.isKnown()
           ? "this callback runs only if a reply arrives"

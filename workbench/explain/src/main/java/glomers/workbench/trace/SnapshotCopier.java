@@ -1,6 +1,7 @@
 package glomers.workbench.trace;
 
 import glomers.common.node.Environment;
+import glomers.workbench.concurrent.ProgramThread;
 import glomers.workbench.guard.Orders;
 import glomers.workbench.trace.Snapshot.Form;
 import java.lang.reflect.Array;
@@ -186,7 +187,7 @@ final class SnapshotCopier {
             || type.getName().startsWith("glomers.workbench.");
     return isInspectable(type) && (type.isRecord() || !isRuntimeClass)
         ? copyFields(object, path)
-        : Snapshot.leaf(type == Orders.Identity.class ? "Object" : type.getSimpleName());
+        : Snapshot.leaf((isStandIn(type) ? type.getSuperclass() : type).getSimpleName());
   }
 
   private Snapshot copyMap(Map<?, ?> map, String path) {
@@ -251,7 +252,12 @@ final class SnapshotCopier {
   }
 
   private static boolean isInspectable(Class<?> type) {
-    return type != null && type != Orders.Identity.class && !type.getModule().isNamed();
+    return type != null && !isStandIn(type) && !type.getModule().isNamed();
+  }
+
+  /** Whether a class of ours stands in for its superclass in the JDK. */
+  private static boolean isStandIn(Class<?> type) {
+    return type == Orders.Identity.class || type.getPackage() == ProgramThread.class.getPackage();
   }
 
   private static boolean isMutableCollection(Object object) {

@@ -10,7 +10,6 @@ import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
 import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
-import glomers.workbench.learn.steps.ThreadFindings;
 import glomers.workbench.loop.HeapWatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -106,7 +105,7 @@ public final class Climb {
   private StepReport simulate(Step step, Subject subject) throws IOException, InterruptedException {
     long begin = System.nanoTime();
     StepResult result = step.check().run(subject, ladder.judge(step), files, ladder.share(step));
-    Optional<String> text = subject.threads().flatMap(ThreadFindings::remark);
+    Optional<String> text = subject.threads().flatMap(it -> it.remark().or(it::omission));
     if (result instanceof StepResult.Passed passed && text.isPresent()) {
       Finding remark = new Finding(FindingKind.RACE, text.get());
       result = passed.and(new StepResult.Passed(List.of(remark), Optional.empty()));
@@ -122,6 +121,9 @@ public final class Climb {
     } catch (UncheckedIOException e) { // not the program's
       throw new IOException(e.getMessage(), e);
     } catch (IllegalStateException | CompletionException | OutOfMemoryError e) {
+      if (UndecidedException.in(e).orElse(null) instanceof String why) {
+        return new StepReport(step, new StepResult.Undecided(why, /* needsProcesses= */ true), 0);
+      }
       if (e instanceof IllegalStateException && Thread.interrupted()) {
         throw new InterruptedException("the steps were given up");
       }

@@ -4,6 +4,7 @@ import glomers.common.node.NodeProgram;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.cluster.process.ProcessCluster;
 import glomers.workbench.diagnosis.DiagnosedCluster;
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.learn.steps.RealRun;
 import glomers.workbench.learn.steps.Subject;
@@ -70,8 +71,13 @@ public record ProgramSubject(
   public Outcome run(Scenario scenario, Journal journal, EventLoop loop)
       throws InterruptedException {
     if (inProcess.isPresent()) {
-      return Simulation.run(
-          scenario, inProcess.get(), program.args(), call -> {}, journal, NodeLog.NONE, loop);
+      Outcome outcome =
+          Simulation.run(
+              scenario, inProcess.get(), program.args(), call -> {}, journal, NodeLog.NONE, loop);
+      if (outcome.has(FindingKind.NOT_SIMULATED)) {
+        throw new UndecidedException(outcome.abortedBy().orElseThrow().message());
+      }
+      return outcome;
     }
     return run(RealRun.of(scenario), journal, loop, logs);
   }

@@ -223,9 +223,11 @@ final class SideBySide implements AutoCloseable {
           .filter(targets -> targets.status() == TargetsResult.Status.IN_DOUBT)
           .isPresent()) {
         return new StepResult.Undecided(
-            "the machine was too busy to deliver messages in time" + figures);
+            "the machine was too busy to deliver messages in time" + figures,
+            /* needsProcesses= */ false);
       } else if (wasBusy || isBusy.getAsBoolean()) {
-        return new StepResult.Undecided(TOO_BUSY + finding.get().message() + figures);
+        return new StepResult.Undecided(
+            TOO_BUSY + finding.get().message() + figures, /* needsProcesses= */ false);
       }
     }
     return result(planned, files);

@@ -1,7 +1,9 @@
 package glomers.workbench.project;
 
+import glomers.workbench.concurrent.JdkInternals;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Adapts a learner's POM to the next project. It edits the text, so comments and layout stay. */
@@ -19,16 +21,36 @@ final class CopiedPom {
             .orElse(original);
     pom = replace(pom, "<glomers\\.name>([^<]*)", values.get("glomers")).orElse(pom);
     pom = replace(pom, "A node for challenge (\\w+)", values.get("challenge")).orElse(pom);
-    return withChallenge(pom, values.get("challenge"));
+    return withThreads(withChallenge(pom, values.get("challenge")));
+  }
+
+  /** Gives the JVM of the project's tests the options with which it can simulate threads. */
+  static String withThreads(String pom) {
+    String options = JdkInternals.OPTIONS;
+    String edited =
+        Pattern.compile("(?s)<!--.*?-->|<argLine>(.*?)</argLine>")
+            .matcher(pom)
+            .replaceAll(it ->
+                Matcher.quoteReplacement(
+                    it.group(1) == null || it.group(1).contains(options)
+                        ? it.group()
+                        : "<argLine>" + options + " " + it.group(1) + "</argLine>"));
+    return edited.contains(options) ? edited : withProperty(pom, "argLine", options);
   }
 
   /** Sets the property {@code challenge}, and adds it if it is missing. */
   private static String withChallenge(String pom, String id) {
-    String property = "<challenge>" + id + "</challenge>";
-    return replace(pom, "<challenge>([^<]*)", id)
-        .or(() -> replace(pom, "<properties>()", "\n    " + property))
+    return replace(pom, "<challenge>([^<]*)", id).orElse(withProperty(pom, "challenge", id));
+  }
+
+  private static String withProperty(String pom, String name, String value) {
+    String property = "<%s>%s</%1$s>".formatted(name, value);
+    String lineEnd = pom.contains("\r\n") ? "\r\n" : "\n";
+    return replace(pom, "<profiles>.*?</profiles>|<properties>()", lineEnd + "    " + property)
         .orElse(
-            pom.replace("</project>", "  <properties>" + property + "</properties>\n</project>"));
+            pom.replace(
+                "</project>",
+                "  <properties>" + property + "</properties>" + lineEnd + "</project>"));
   }
 
   /**

@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Brings a project of any format up to date. It gets the running workbench's library. Its script
- * {@code node} and its test are replaced only if the learner has not changed them.
+ * Brings a project of any format up to date. It gets the running workbench's library, and the JVM
+ * options for threads. Its script {@code node} and its test are replaced only if the learner has
+ * not changed them.
  *
  * <p>Each file is replaced whole, and an update can be repeated. So the next update completes one
  * that was interrupted.
@@ -56,6 +57,7 @@ public record ProjectUpdate(Path directory) {
       Library library = Library.of(workbook);
       library.write(directory);
       String text = FirstPom.is(pom.text()) ? FirstPom.withRepository(pom.text()) : pom.text();
+      text = CopiedPom.withThreads(text);
       WholeFile.update(file, pom.encode(Library.withUrl(library.withVersion(text), directory)));
       String report = directory + ": updated the library to " + library.version() + "\n";
       Path script = directory.resolve("node");

@@ -16,8 +16,9 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <final.fields/>
-    <!-- Keep the stack traces of frequently thrown exceptions, so that the tests can report which line threw. -->
-    <argLine>-XX:-OmitStackTraceInFastThrow ${final.fields}</argLine>
+    <!-- The first two options let the tests simulate your threads. The third keeps the stack traces of frequently thrown
+         exceptions, so that the tests can report which line threw. -->
+    <argLine>--add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false -XX:-OmitStackTraceInFastThrow ${final.fields}</argLine>
   </properties>
 
   <repositories>

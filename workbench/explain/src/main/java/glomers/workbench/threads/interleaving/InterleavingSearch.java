@@ -1,5 +1,8 @@
 package glomers.workbench.threads.interleaving;
 
+import glomers.common.node.NodeProgram;
+import glomers.workbench.concurrent.ThreadUse;
+import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Located;
 import glomers.workbench.guard.GuardedNode;
@@ -15,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Searches for a thread schedule that makes the program fail. Schedules with the fewest preemptions
@@ -40,6 +44,7 @@ final class InterleavingSearch implements GuardedNode {
 
   private final RewrittenProgram program;
   private final Predicate<FindingKind> counts; // the search continues past other failures
+  private final Supplier<NodeProgram> nodes;
   private final ProgramGuard guard;
   private final SearchFault fault;
   private int runs;
@@ -98,6 +103,9 @@ final class InterleavingSearch implements GuardedNode {
       ProgramGuard guard) {
     this.fault = fault;
     this.program = program;
+    // The search has threads of its own, so the nodes get only their clocks.
+    boolean isPlain = program.nodes().threadUse() == ThreadUse.NONE;
+    nodes = isPlain ? program.nodes() : ThreadUse.CLOCKS.declaredFor(program.nodes());
     this.counts = counts;
     this.guard = guard;
   }
@@ -162,7 +170,11 @@ final class InterleavingSearch implements GuardedNode {
       ScheduledRun run = run(frontier.concurrentCalls, ThreadSchedule.of(first), Mode.SEQUENTIAL);
       calls = run.names().size();
       Optional<FailingRun> blocked = findHang(run);
-      if (blocked.isPresent()) {
+      if (blocked.isPresent() && mayAwaitTimer()) {
+        isFutile = true;
+        return recordProblem(
+            Located.of("a call waits, perhaps for a timer, which the search can't run meanwhile"));
+      } else if (blocked.isPresent()) {
         // Only concurrent runs record the source lines to show, so rerun the calls concurrently.
         Optional<FailingRun> again =
             findHang(run(frontier.concurrentCalls, run.schedule(), Mode.DETAILED));
@@ -176,6 +188,13 @@ final class InterleavingSearch implements GuardedNode {
       }
     }
     return Optional.empty();
+  }
+
+  /** Whether the latest run has ended with a call that waits, although a timer is pending. */
+  private boolean mayAwaitTimer() {
+    return program.nodes().threadUse() == ThreadUse.WAITS
+        && clients != null
+        && clients.waitsWithTimer();
   }
 
   private static Optional<FailingRun> findHang(ScheduledRun run) {
@@ -233,10 +252,12 @@ final class InterleavingSearch implements GuardedNode {
       new ScheduledRun(schedule, List.of(), List.of(), List.of(), Set.of(), Optional.empty(), 0)
     };
     Optional<Located> error =
-        guard.call(
-            this,
-            () -> "running its handlers",
-            () -> run[0] = runGuarded(concurrentCalls, schedule, mode));
+        guard
+            .call(
+                this,
+                () -> "running its handlers",
+                () -> run[0] = runGuarded(concurrentCalls, schedule, mode))
+            .map(Finding::located);
     error.ifPresent(this::recordProblem);
     if (mode == Mode.SEQUENTIAL && clients != null && concurrentCalls.isLegalInput()) {
       error.ifPresent(clients::recordThrown);
@@ -263,7 +284,7 @@ final class InterleavingSearch implements GuardedNode {
       Function<String, Clients> startFromDisk =
           stored ->
               new Clients(
-                  program.nodes(),
+                  nodes,
                   program.args(),
                   concurrentCalls.nodes(),
                   maxTasks,

@@ -1,5 +1,6 @@
 package glomers.workbench.threads.interleaving;
 
+import glomers.workbench.concurrent.ThreadUse;
 import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Located;
 import glomers.workbench.guard.ProgramGuard;
@@ -28,6 +29,11 @@ public final class Interleavings {
    */
   public record Report(
       Optional<Interleaving> found, Optional<String> problem, Optional<Located> thrown) {}
+
+  /** Whether the search can run a program. It has no way to start a thread, or to sleep. */
+  public static boolean canRun(RewrittenProgram program) {
+    return program.nodes().threadUse() != ThreadUse.THREADS;
+  }
 
   /**
    * Searches for a failing interleaving.
@@ -62,6 +68,9 @@ public final class Interleavings {
 
   private static Report search(
       RewrittenProgram program, Sharing sharing, Predicate<FindingKind> counts, SearchFault fault) {
+    if (!canRun(program)) {
+      return new Report(Optional.empty(), Optional.empty(), Optional.empty());
+    }
     ProgramGuard guard = new ProgramGuard();
     InterleavingSearch search = new InterleavingSearch(program, counts, fault, guard);
     List<ConcurrentCalls> callSets =

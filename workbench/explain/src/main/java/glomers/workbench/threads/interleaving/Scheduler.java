@@ -78,6 +78,10 @@ final class Scheduler {
     return all;
   }
 
+  boolean hasBlocked() {
+    return !turns.blocked().isEmpty();
+  }
+
   boolean isStopped() {
     return turns.isStopped();
   }

@@ -12,6 +12,8 @@ import glomers.workbench.threads.HappensBefore;
 import glomers.workbench.threads.VectorClock;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
 /**
@@ -26,6 +28,8 @@ final class AccessRecorder implements Observer {
   private final HappensBefore happensBefore = new HappensBefore(threads::clock);
   private final AccessedState state;
   private final IdentityHashMap<Object[], LibraryCall> activeCalls = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Object> locksByCondition = new IdentityHashMap<>();
+  private final boolean hasThreads; // whether the threads are simulated, so that they can wait
   private Object valueToWrite; // the program is about to store this in a field; may be null
   private Object result;
   private int maxIndex; // the highest array index that the current task has accessed
@@ -36,7 +40,8 @@ final class AccessRecorder implements Observer {
    * @param progress called as a task advances through an array. Instrumented code scans arrays
    *     slowly, so a long scan could otherwise be aborted as an endless loop
    */
-  AccessRecorder(List<Site> sites, Runnable progress) {
+  AccessRecorder(List<Site> sites, Runnable progress, boolean hasThreads) {
+    this.hasThreads = hasThreads;
     this.sites = sites;
     this.progress = progress;
     state = new AccessedState(sites, threads, views);
@@ -49,6 +54,10 @@ final class AccessRecorder implements Observer {
 
   LogicalThreads threads() {
     return threads;
+  }
+
+  HappensBefore happensBefore() {
+    return happensBefore;
   }
 
   RaceCandidates candidates() {
@@ -144,11 +153,15 @@ final class AccessRecorder implements Observer {
     }
     if (effects.isMonitorMethod()) {
       result = threads.holds(arguments[0]);
-      return true;
+      if (effects.name().equals("wait")) {
+        happensBefore.exit(arguments[0]);
+      }
+      return !hasThreads;
     }
+    awaitedLock(effects, arguments).ifPresent(happensBefore::unlock);
     LibraryCall call = new LibraryCall(effects, arguments, views);
     activeCalls.put(arguments, call);
-    if (call.receiver() instanceof ThreadLocal<?> local) {
+    if (call.receiver() instanceof ThreadLocal<?> local && !hasThreads) {
       threads.track(local);
     } else if (call.receiverMonitor() != null) {
       threads.acquire(new HeldLock(call.receiverMonitor(), sites.get(site)));
@@ -165,8 +178,16 @@ final class AccessRecorder implements Observer {
   @Override
   public void after(Object returned, Object[] arguments, int site) {
     LibraryCall call = activeCalls.remove(arguments);
+    MethodEffects effects = sites.get(site).call();
+    if (effects.name().equals("wait")) {
+      happensBefore.enter(arguments[0]);
+    }
     if (call == null) {
-      return; // the program overrides the method
+      return; // the program overrides the method, or it is one of a monitor
+    }
+    awaitedLock(effects, arguments).ifPresent(happensBefore::lock);
+    if (returned instanceof Condition && call.receiver() instanceof Lock lock) {
+      locksByCondition.put(returned, views.backingObject(lock));
     }
     happensBefore.after(call, returned);
     if (call.receiver() instanceof Lock lock) {
@@ -178,6 +199,12 @@ final class AccessRecorder implements Observer {
     if (returned != null && arguments.length > 0 && !call.effects().returnsView()) {
       state.nameElement(returned, views.backingObject(arguments[0]));
     }
+  }
+
+  /** Returns the lock that a call releases while it awaits a condition. */
+  private Optional<Object> awaitedLock(MethodEffects call, Object[] arguments) {
+    return Optional.ofNullable(
+        call.name().startsWith("await") ? locksByCondition.get(arguments[0]) : null);
   }
 
   private void trackLock(Object lock, Object returned, int site) {

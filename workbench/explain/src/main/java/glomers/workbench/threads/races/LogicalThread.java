@@ -2,15 +2,18 @@ package glomers.workbench.threads.races;
 
 import glomers.workbench.threads.ThreadClock;
 import java.util.IdentityHashMap;
+import java.util.List;
 
 /**
  * A sequence of tasks that a real node would run in order. A node has one logical thread for each
- * sender's messages, and one for the node's timers. Tasks of different logical threads are ordered
- * only by synchronisation, such as a lock or a message. Not thread-safe.
+ * sender's messages, one for the node's timers, and one for each thread that the program starts.
+ * Tasks of different logical threads are ordered only by synchronisation, such as a lock or a
+ * message. Not thread-safe.
  */
 final class LogicalThread {
   final Sharing sharing;
   final ThreadClock clock;
+  List<HeldLock> heldWhileWaiting = List.of();
   private final IdentityHashMap<ThreadLocal<Object>, Object> locals = new IdentityHashMap<>();
 
   LogicalThread(int number, Sharing sharing) {

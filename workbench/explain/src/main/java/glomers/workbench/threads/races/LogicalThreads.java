@@ -57,6 +57,24 @@ final class LogicalThreads {
     }
   }
 
+  /** Runs the turn of a simulated thread, within the task of another logical thread or of none. */
+  void runTurn(LogicalThread thread, Runnable turn) {
+    LogicalThread outer = running;
+    running = thread;
+    locks = thread.heldWhileWaiting;
+    try {
+      turn.run();
+    } finally {
+      thread.heldWhileWaiting = locks;
+      locks = List.of();
+      running = outer;
+    }
+  }
+
+  int count() {
+    return count;
+  }
+
   void acquire(HeldLock lock) {
     locks = Stream.concat(Stream.of(lock), locks.stream()).toList();
   }

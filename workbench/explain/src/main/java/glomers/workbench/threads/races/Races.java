@@ -1,5 +1,6 @@
 package glomers.workbench.threads.races;
 
+import glomers.workbench.concurrent.ThreadUse;
 import glomers.workbench.finding.Located;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.instrumentation.Observer;
@@ -23,13 +24,16 @@ public final class Races {
    */
   public static Report find(RewrittenProgram program) {
     ProgramGuard guard = new ProgramGuard();
-    AccessRecorder recorder = new AccessRecorder(program.sites(), guard::progress);
+    ThreadUse use = program.nodes().threadUse();
+    AccessRecorder recorder =
+        new AccessRecorder(program.sites(), guard::progress, use.includes(ThreadUse.WAITS));
     return guard.run(
         () -> {
           Probe.setObserver(recorder);
           try {
             RecordedRun run =
-                new RecordedRun(program.nodes()::isolated, program.args(), recorder, guard);
+                new RecordedRun(
+                    use.declaredFor(program.nodes()::isolated), program.args(), recorder, guard);
             Optional<String> problem = run.run();
             return new Report(races(recorder, program.source()), problem, run.thrown, false);
           } finally {

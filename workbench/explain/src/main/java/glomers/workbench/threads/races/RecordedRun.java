@@ -5,13 +5,19 @@ import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.workbench.cluster.LoggedException;
 import glomers.workbench.cluster.SmallCluster;
+import glomers.workbench.concurrent.Alarm;
+import glomers.workbench.concurrent.SimulatedThread;
+import glomers.workbench.finding.Finding;
+import glomers.workbench.finding.FindingKind;
 import glomers.workbench.finding.Located;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.scenario.Latency;
 import glomers.workbench.scenario.RandomStreams;
+import glomers.workbench.threads.HappensBefore;
 import glomers.workbench.threads.VectorClock;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +49,9 @@ final class RecordedRun implements SmallCluster.Surroundings {
 
   private static final int MAX_TASKS = 20_000;
 
+  /** Ends the run, because the memory for vector clocks grows with the square of this number. */
+  private static final int MAX_THREADS = 2_000;
+
   /**
    * The number of tasks after which all messages between nodes are dropped, so that a message storm
    * cannot crowd out the clients' requests.
@@ -56,6 +65,7 @@ final class RecordedRun implements SmallCluster.Surroundings {
   private final EventLoop loop;
   private final Map<List<String>, LogicalThread> threadsByNodeAndSender = new HashMap<>();
   private final Map<String, VectorClock> clientClocks = new HashMap<>();
+  private final Map<SimulatedThread, LogicalThread> logical = new IdentityHashMap<>();
   private Optional<String> problem = Optional.empty();
   Optional<Located> thrown = Optional.empty(); // see Races.Report
 
@@ -91,7 +101,7 @@ final class RecordedRun implements SmallCluster.Surroundings {
             ? new Body.Read()
             : new Body.Broadcast(number);
     Message request = Message.request(client, node, number + 1L, body);
-    loop.after(PAUSE_BETWEEN_REQUESTS.sample(random), () -> run(cluster.arrival(request)));
+    loop.after(PAUSE_BETWEEN_REQUESTS.sample(random), () -> cluster.run(cluster.arrival(request)));
   }
 
   @Override
@@ -148,7 +158,8 @@ final class RecordedRun implements SmallCluster.Surroundings {
           recorder.beginTask();
           guard.call(task::node, task::words, task.code()).ifPresent(this::stopBecause);
         };
-    if (task.isStart()) { // startup happens before everything else, so it needs no logical thread
+    // Startup happens before everything else, and an alarm runs none of the program's code.
+    if (task.isStart() || task.cause() instanceof Alarm) {
       call.run();
     } else {
       LogicalThread thread =
@@ -160,6 +171,48 @@ final class RecordedRun implements SmallCluster.Surroundings {
     }
   }
 
+  @Override
+  public void starts(SimulatedThread thread) {
+    if (thread.isOfProgram()) {
+      LogicalThread own = recorder.threads().add(Sharing.TIMERS);
+      own.clock.join(recorder.release());
+      logical.put(thread, own);
+    }
+    if (recorder.threads().count() > MAX_THREADS) {
+      loop.stop();
+    }
+  }
+
+  /** One of the node's own threads gets its logical thread from the task that first wakes it. */
+  @Override
+  public void runs(SimulatedThread thread, Runnable turn) {
+    LogicalThread own = logical.computeIfAbsent(thread, _ -> recorder.threads().running());
+    if (own == null) {
+      turn.run();
+      return;
+    }
+    HappensBefore order = recorder.happensBefore();
+    recorder
+        .threads()
+        .runTurn(
+            own,
+            () -> {
+              order.resume();
+              turn.run();
+              order.pause();
+            });
+  }
+
+  @Override
+  public void releases(Object channel) {
+    recorder.happensBefore().unlock(channel);
+  }
+
+  @Override
+  public void acquires(Object channel) {
+    recorder.happensBefore().lock(channel);
+  }
+
   private static Sharing sharing(SmallCluster.NodeTask task) {
     if (task.message().isEmpty()) {
       return Sharing.TIMERS;
@@ -167,8 +220,12 @@ final class RecordedRun implements SmallCluster.Surroundings {
     return task.sender().startsWith("c") ? Sharing.CLIENTS : Sharing.PEERS;
   }
 
-  private void stopBecause(Located reason) {
-    recordProblem(reason, reason);
+  private void stopBecause(Finding reason) {
+    if (reason.is(FindingKind.NOT_SIMULATED)) {
+      problem = problem.or(() -> Optional.of(reason.message()));
+    } else {
+      recordProblem(reason.located(), reason.located());
+    }
     loop.stop();
   }
 

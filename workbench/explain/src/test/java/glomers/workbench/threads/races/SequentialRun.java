@@ -22,7 +22,7 @@ final class SequentialRun implements SmallCluster.Surroundings {
   private final LogicalThread thread;
 
   private SequentialRun(List<Site> sites) {
-    recorder = new AccessRecorder(sites, guard::progress);
+    recorder = new AccessRecorder(sites, guard::progress, false);
     thread = recorder.threads().add(Sharing.CLIENTS);
   }
 

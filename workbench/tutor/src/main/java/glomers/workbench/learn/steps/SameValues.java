@@ -69,7 +69,7 @@ final class SameValues implements SmallCluster.Surroundings {
   }
 
   private void ask(String node, long id, Body body) {
-    run(cluster.arrival(Message.request(CLIENT, node, id, body)));
+    cluster.run(cluster.arrival(Message.request(CLIENT, node, id, body)));
   }
 
   @Override

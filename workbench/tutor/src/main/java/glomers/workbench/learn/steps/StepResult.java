@@ -73,8 +73,9 @@ public sealed interface StepResult {
    * It can't be said whether the program does what the step asks for.
    *
    * @param why why not, for people
+   * @param needsProcesses whether the program can't be simulated; otherwise the machine was busy
    */
-  record Undecided(String why) implements StepResult {}
+  record Undecided(String why, boolean needsProcesses) implements StepResult {}
 
   /** The step was not tried, because people skip it. */
   record Skipped() implements StepResult {}

@@ -23,11 +23,16 @@ import java.util.concurrent.ConcurrentHashMap;
  * in the background, so that the steps spend less time waiting. Thread-safe.
  */
 public final class ThreadFindings {
+  private static final String OMITTED =
+      "the search for thread interleavings is left out, because the program starts threads or"
+          + " sleeps. The check for data races covers all threads";
+
   private final RewrittenProgram program;
   private final RewrittenProgram original; // not rewritten
   private final CompletableFuture<Races.Report> races;
   private final Map<Sharing, CompletableFuture<Interleavings.Report>> searches =
       new ConcurrentHashMap<>();
+  private volatile boolean isSearchWanted;
   private volatile Optional<String> problem = Optional.empty();
 
   public ThreadFindings(LoadedProgram loaded, List<String> args) throws ProgramException {
@@ -127,7 +132,13 @@ public final class ThreadFindings {
     return problem.map("the concurrency checks are incomplete because "::concat);
   }
 
+  /** Says that the search for interleavings was left out, if a check has asked for it. */
+  public Optional<String> omission() {
+    return Optional.of(OMITTED).filter(_ -> isSearchWanted && !Interleavings.canRun(program));
+  }
+
   private Interleavings.Report awaitSearch(Sharing sharing) {
+    isSearchWanted = true;
     startSearch(sharing);
     return searches.get(sharing).join();
   }

@@ -69,7 +69,7 @@ public final class LadderJson {
     return switch (last) {
       case StepResult.Failed(StepFailure failure) ->
           failure.cause() == FindingKind.OUT_OF_MEMORY ? Status.OUT_OF_MEMORY : Status.FAILED;
-      case StepResult.Undecided _ -> Status.TOO_BUSY;
+      case StepResult.Undecided it -> it.needsProcesses() ? Status.REFUSED : Status.TOO_BUSY;
       case StepResult.Passed _, StepResult.Skipped _ -> Status.PASSED;
     };
   }

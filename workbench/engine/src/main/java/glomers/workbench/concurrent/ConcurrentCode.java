@@ -1,0 +1,166 @@
+package glomers.workbench.concurrent;
+
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_void;
+
+import glomers.workbench.guard.ClassFiles;
+import glomers.workbench.guard.SynchronizedMethod;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.Superclass;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.AccessFlag;
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Rewrites a program so that it calls the {@link Replacements}. Line numbers stay as they are.
+ * Immutable.
+ */
+public final class ConcurrentCode {
+  private static final ClassDesc LOCKS = ClassFiles.desc(BasicCalls.class);
+  private static final MethodTypeDesc MONITOR = MethodTypeDesc.of(CD_void, CD_Object);
+
+  private final SortedMap<String, byte[]> classes;
+  private final Map<String, ClassModel> models;
+  private final ThreadUse use;
+
+  /** {@code classes} holds a program's class files, keyed by binary class name. */
+  public ConcurrentCode(SortedMap<String, byte[]> classes) {
+    this.classes = ClassFiles.rewrite(classes, List.of(CallingReferences.in(classes)));
+    models = ClassFiles.parse(this.classes);
+    ThreadUse needed =
+        models.values().stream()
+            .flatMap(model -> model.methods().stream())
+            .flatMap(method -> method.code().stream().flatMap(CodeModel::elementStream))
+            .map(this::useOf)
+            .reduce(ThreadUse.NONE, (first, second) -> first.includes(second) ? first : second);
+    boolean lacksThreads = needed.includes(ThreadUse.WAITS) && JdkInternals.obstacle().isPresent();
+    use = lacksThreads ? ThreadUse.CLOCKS : needed;
+  }
+
+  /** Returns what the rewritten program needs. */
+  public ThreadUse use() {
+    return use;
+  }
+
+  /** Returns the rewritten class files. */
+  public SortedMap<String, byte[]> classes() {
+    if (use == ThreadUse.NONE) {
+      return classes;
+    }
+    SortedMap<String, byte[]> rewritten = ClassFiles.rewrite(classes, List.of(this::in));
+    rewritten.replaceAll((_, bytes) ->
+        new String(bytes, StandardCharsets.ISO_8859_1)
+            .replace(internalName(ThreadLocalRandom.class), internalName(OwnRandom.class))
+            .getBytes(StandardCharsets.ISO_8859_1));
+    return rewritten;
+  }
+
+  private static String internalName(Class<?> type) {
+    return type.getName().replace('.', '/');
+  }
+
+  private ThreadUse useOf(CodeElement element) {
+    Optional<JdkCall> call = resolve(element);
+    return call.flatMap(Replacements::useOf)
+        .filter(needed -> needed != ThreadUse.NONE)
+        .orElse(call.filter(JdkCall::mayWait).isPresent() ? ThreadUse.WAITS : ThreadUse.NONE);
+  }
+
+  private Optional<JdkCall> resolve(CodeElement element) {
+    return JdkCall.targetOf(element).flatMap(target -> JdkCall.of(target, models::get));
+  }
+
+  private ClassTransform in(ClassModel model) {
+    ClassTransform calls = ClassTransform.transformingMethodBodies(this::rewrite);
+    if (!use.includes(ThreadUse.WAITS)) {
+      return calls;
+    }
+    return calls.andThen((builder, element) -> {
+      switch (element) {
+        case Superclass parent ->
+            builder.withSuperclass(standIn(parent.superclassEntry().asSymbol()));
+        case MethodModel method when method.flags().has(AccessFlag.SYNCHRONIZED) ->
+            builder.transformMethod(
+                method,
+                ClassFiles.withoutFlags(ClassFile.ACC_SYNCHRONIZED)
+                    .andThen(
+                        MethodTransform.transformingCode(
+                            new SynchronizedMethod(
+                                model.thisClass().asSymbol(), method, ConcurrentCode::monitor))));
+        default -> builder.with(element);
+      }
+    });
+  }
+
+  private void rewrite(CodeBuilder code, CodeElement element) {
+    boolean hasThreads = use.includes(ThreadUse.WAITS);
+    switch (element) {
+      case MonitorInstruction it when hasThreads ->
+          monitor(code, it.opcode() == Opcode.MONITORENTER ? "enter" : "exit");
+      case NewObjectInstruction it when hasThreads -> code.new_(standIn(it.className().asSymbol()));
+      case InvokeInstruction it when hasThreads || useOf(it) == ThreadUse.CLOCKS ->
+          resolve(it).ifPresentOrElse(call -> rewriteCall(code, it, call), () -> code.with(it));
+      default -> code.with(element);
+    }
+  }
+
+  private static void rewriteCall(CodeBuilder code, InvokeInstruction original, JdkCall call) {
+    MethodTypeDesc type = original.typeSymbol();
+    JdkCall whole = call;
+    if (Replacements.omittedArgument(call).orElse(null) instanceof Method supplier) {
+      invoke(code, supplier);
+      whole = call.plus(supplier.getReturnType());
+      type = type.insertParameterTypes(type.parameterCount(), descOf(supplier).returnType());
+    }
+    ClassDesc owner = original.owner().asSymbol();
+    if (original.opcode() == Opcode.INVOKESPECIAL) {
+      code.invokespecial(standIn(owner), call.name(), type, original.isInterface());
+    } else if (Replacements.method(whole).orElse(null) instanceof Method replacement) {
+      invoke(code, replacement);
+      if (!type.returnType().isPrimitive()) {
+        code.checkcast(type.returnType());
+      }
+    } else {
+      code.invoke(original.opcode(), owner, call.name(), type, original.isInterface());
+    }
+  }
+
+  private static void invoke(CodeBuilder code, Method method) {
+    code.invokestatic(
+        ClassFiles.desc(method.getDeclaringClass()), method.getName(), descOf(method));
+  }
+
+  private static MethodTypeDesc descOf(Method method) {
+    return MethodType.methodType(method.getReturnType(), method.getParameterTypes())
+        .describeConstable()
+        .orElseThrow();
+  }
+
+  private static void monitor(CodeBuilder code, String method) {
+    code.invokestatic(LOCKS, method, MONITOR);
+  }
+
+  private static ClassDesc standIn(ClassDesc type) {
+    Class<?> standIn = Replacements.STAND_INS.get(JdkCall.classNamed(ClassFiles.binaryName(type)));
+    return standIn == null ? type : ClassFiles.desc(standIn);
+  }
+}

@@ -1,0 +1,121 @@
+package glomers.workbench.concurrent;
+
+import glomers.workbench.guard.ClassFiles;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.MethodHandleDesc;
+import java.lang.invoke.MethodHandleInfo;
+import java.lang.reflect.Executable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+
+/**
+ * A call of one of the JDK's methods. Immutable.
+ *
+ * @param name {@code <init>} for a constructor
+ * @param parameters the canonical names of the parameters' types
+ */
+public record JdkCall(Class<?> owner, String name, List<String> parameters, boolean isStatic) {
+  /** Returns the class of {@code java.base} with this binary name, or else {@code Object}. */
+  public static Class<?> classNamed(String name) {
+    Class<?> type = name.startsWith("java.") ? Class.forName(Object.class.getModule(), name) : null;
+    return type == null ? Object.class : type;
+  }
+
+  /**
+   * Resolves a call in a program's code. Returns empty if the program declares the method.
+   *
+   * @param program finds the program's class with a binary name; returns null for other classes
+   */
+  static Optional<JdkCall> of(DirectMethodHandleDesc target, Function<String, ClassModel> program) {
+    String owner = ClassFiles.binaryName(target.owner());
+    while (program.apply(owner) instanceof ClassModel model) {
+      if (model.methods().stream().anyMatch(method -> is(method, target))) {
+        return Optional.empty();
+      }
+      owner = ClassFiles.binaryName(model.superclass().orElseThrow().asSymbol());
+    }
+    List<String> parameters =
+        ClassFiles.type(target.lookupDescriptor()).parameterList().stream()
+            .map(it -> it.isPrimitive() ? it.displayName() : ClassFiles.binaryName(it))
+            .map(it -> it.replace('$', '.'))
+            .toList();
+    boolean isStatic = target.refKind() == MethodHandleInfo.REF_invokeStatic;
+    return Optional.of(new JdkCall(classNamed(owner), target.methodName(), parameters, isStatic));
+  }
+
+  static boolean is(MethodModel method, DirectMethodHandleDesc target) {
+    return method.methodName().equalsString(target.methodName())
+        && method.methodType().equalsString(target.lookupDescriptor());
+  }
+
+  /** Returns the method that an instruction calls or refers to, if it does. */
+  static Optional<DirectMethodHandleDesc> targetOf(CodeElement element) {
+    return switch (element) {
+      case InvokeInstruction call when call.owner().asSymbol().isClassOrInterface() -> {
+        DirectMethodHandleDesc.Kind kind =
+            call.name().equalsString(ConstantDescs.INIT_NAME)
+                ? DirectMethodHandleDesc.Kind.CONSTRUCTOR
+                : call.opcode() == Opcode.INVOKESTATIC
+                    ? DirectMethodHandleDesc.Kind.STATIC
+                    : DirectMethodHandleDesc.Kind.VIRTUAL;
+        yield Optional.of(
+            MethodHandleDesc.ofMethod(
+                kind, call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol()));
+      }
+      case InvokeDynamicInstruction call
+          when call.bootstrapMethod().methodName().equals("metafactory") ->
+          Optional.of((DirectMethodHandleDesc) call.bootstrapArgs().get(1));
+      default -> Optional.empty();
+    };
+  }
+
+  /** Whether the call is one of these methods, of this class or of a subclass. */
+  boolean is(Class<?> type, String methods) {
+    return type.isAssignableFrom(owner) && name.matches(methods);
+  }
+
+  /** Whether the call may wait. Locks don't count, because a lone thread never waits for one. */
+  boolean mayWait() {
+    return is(Object.class, "wait")
+        || is(Future.class, "get|join")
+        || is(BlockingQueue.class, "(put|take).*|transfer")
+        || (isOfConcurrent() && name.matches("(acquire|await|arriveAndAwait).*|exchange"));
+  }
+
+  boolean isOfConcurrent() {
+    return owner.getName().startsWith("java.util.concurrent.");
+  }
+
+  JdkCall plus(Class<?> parameter) {
+    List<String> more = new ArrayList<>(parameters);
+    more.add(parameter.getCanonicalName());
+    return new JdkCall(owner, name, more, isStatic);
+  }
+
+  /** Whether a method has the call's parameters, after the first {@code skipped} of its own. */
+  boolean fits(Executable method, int skipped) {
+    return Arrays.stream(method.getParameterTypes())
+        .skip(skipped)
+        .map(Class::getCanonicalName)
+        .toList()
+        .equals(parameters);
+  }
+
+  boolean existsIn(Class<?> type) {
+    return name.equals(ConstantDescs.INIT_NAME)
+        ? Arrays.stream(type.getConstructors()).anyMatch(it -> fits(it, 0))
+        : Arrays.stream(type.getMethods()).anyMatch(it -> it.getName().equals(name) && fits(it, 0));
+  }
+}

@@ -1,0 +1,292 @@
+package glomers.workbench.concurrent;
+
+import glomers.common.node.Environment;
+import glomers.common.protocol.Message;
+import glomers.workbench.finding.Located;
+import glomers.workbench.guard.CarrierLocal;
+import glomers.workbench.guard.ProgramFrames;
+import glomers.workbench.guard.ProgramGuard;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.random.RandomGenerator;
+
+/**
+ * The threads of a simulated node, from its start until it crashes. In each of the node's events,
+ * the threads that can continue take turns, in an order that the seed chooses. So a thread runs
+ * within the event that woke it, as a callback does, and a sleep is a timer of the node.
+ *
+ * <p>An event has a <em>cause</em>: a message, a timer's task, or {@link #START}. Confined to the
+ * simulation's threads.
+ */
+public final class NodeThreads {
+  /** The cause of the event that makes and starts the program. */
+  public static final Object START = "main";
+
+  private static final CarrierLocal<NodeThreads> CURRENT = new CarrierLocal<>(null);
+
+  final Host host;
+  final ProgramGuard guard;
+  final ThreadObserver observer;
+  final Monitors monitors = new Monitors(this);
+  final CommonPool commonPool = new CommonPool(this);
+  final RandomGenerator choices;
+  final RandomGenerator random;
+  Thread.UncaughtExceptionHandler defaultHandler; // null unless the program sets it
+  long lastNanoTime = -1;
+  int created; // counts the threads
+
+  private final ThreadUse use;
+  private final Map<Object, OwnThread> own = new LinkedHashMap<>();
+  private final Set<SimulatedThread> alive = new LinkedHashSet<>();
+  // Guarded by itself, because a lock that simulations share may wake a thread from outside.
+  private final List<SimulatedThread> ready = new ArrayList<>();
+  private SimulatedThread running; // null between turns
+  private Throwable failure; // what ends the current event; usually null
+  private Optional<Located> longWait = Optional.empty();
+  private int started;
+  private boolean isStopped;
+
+  /** The node that the threads belong to. */
+  public interface Host extends Environment {
+    /** Returns the name of the thread that handles a sender's messages. */
+    String handlerOf(String sender);
+
+    /** Reports an exception that has ended a thread, or a periodic task of an executor. */
+    void died(Throwable thrown, boolean isTask);
+  }
+
+  /** {@code random} decides the order of the turns, and the JDK's random numbers. */
+  public NodeThreads(
+      ThreadUse use,
+      Host host,
+      ProgramGuard guard,
+      ThreadObserver observer,
+      RandomGenerator random) {
+    this.use = use;
+    this.host = host;
+    this.guard = guard;
+    this.observer = observer;
+    this.random = random;
+    choices = new SplittableRandom(random.nextLong());
+  }
+
+  /** Returns the node whose code is running. */
+  static NodeThreads current() {
+    ProgramGuard.endTrial(); // an initializer that needs a node must run once for each node
+    return Objects.requireNonNull(CURRENT.get(), "no simulated node is running");
+  }
+
+  /** Returns the thread that has its turn; empty if the running code is on no simulated thread. */
+  static Optional<SimulatedThread> runningThread() {
+    return Optional.ofNullable(CURRENT.get()).map(node -> node.running);
+  }
+
+  SimulatedThread running() {
+    return running;
+  }
+
+  /** Runs an event as soon as its thread is free. The event must call {@link #run}. */
+  public void whenFree(Object cause, Runnable event) {
+    if (!use.includes(ThreadUse.WAITS)) {
+      event.run();
+      return;
+    }
+    rememberLongWait();
+    enqueue(cause, event);
+    for (OwnThread free = nextFree(); free != null && !isStopped; free = nextFree()) {
+      free.backlog.poll().run();
+    }
+  }
+
+  private void enqueue(Object cause, Runnable event) {
+    OwnThread main = own.get(START);
+    OwnThread thread = own.get(nameFor(cause));
+    if (main != null && main.isBusy() && cause instanceof Message) {
+      main.backlog.add(() -> enqueue(cause, event));
+    } else if (thread != null && (thread.isBusy() || !thread.backlog.isEmpty())) {
+      thread.backlog.add(event);
+    } else {
+      event.run();
+    }
+  }
+
+  private OwnThread nextFree() {
+    for (OwnThread thread : own.values()) {
+      if (!thread.isBusy() && !thread.backlog.isEmpty()) {
+        return thread;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the name of the own thread that an event needs; null if it needs none. */
+  private Object nameFor(Object cause) {
+    return switch (cause) {
+      case Message message -> host.handlerOf(message.src());
+      case Alarm _ -> null;
+      case Runnable _ -> "timers";
+      default -> START;
+    };
+  }
+
+  /** Runs the code of an event, and then all threads that can continue. */
+  public void run(Object cause, Runnable code) {
+    if (use == ThreadUse.NONE) {
+      code.run();
+      return;
+    }
+    NodeThreads outer = CURRENT.get();
+    CURRENT.set(this);
+    try {
+      if (use == ThreadUse.CLOCKS || cause instanceof Alarm) {
+        code.run();
+      } else {
+        own.computeIfAbsent(nameFor(cause), name -> new OwnThread(this, name.toString()))
+            .begin(cause, code);
+      }
+      runTurns();
+    } finally {
+      CURRENT.set(outer);
+    }
+  }
+
+  private void runTurns() {
+    for (SimulatedThread next = choose(); next != null; next = choose()) {
+      running = next;
+      guard.carry(next);
+      try {
+        observer.runs(next, next::takeTurn);
+      } finally {
+        running = null;
+        guard.carry(null);
+      }
+      if (!next.isAlive()) {
+        alive.remove(next);
+      }
+      throwFailure();
+      commonPool.afterTurn(next);
+    }
+  }
+
+  private SimulatedThread choose() {
+    synchronized (ready) {
+      if (isStopped || ready.isEmpty()) {
+        return null;
+      }
+      return ready.remove(ready.size() == 1 ? 0 : choices.nextInt(ready.size()));
+    }
+  }
+
+  private void throwFailure() {
+    Throwable thrown = failure;
+    failure = null;
+    if (thrown instanceof Error error) {
+      throw error;
+    } else if (thrown != null) {
+      throw (RuntimeException) thrown;
+    }
+    guard.endIfStopped();
+  }
+
+  /** Passes an error or an unchecked exception of the running thread on to the current event. */
+  void fail(Throwable thrown) {
+    failure = thrown;
+  }
+
+  /** Notes that a thread has been started or woken. */
+  void makeReady(SimulatedThread thread) {
+    if (thread.number == 0) {
+      thread.number = ++started;
+      alive.add(thread);
+      observer.starts(thread);
+    } else if (thread.own != null && isWokenByRpc(thread)) {
+      guard.blocked(ProgramFrames.place(" at ", thread.stack()));
+    }
+    synchronized (ready) {
+      // Sorted, because the JDK's executors wake their threads in the order of hash codes.
+      int at = Collections.binarySearch(ready, thread, Comparator.comparingInt(it -> it.number));
+      ready.add(at < 0 ? -at - 1 : at, thread);
+    }
+  }
+
+  /** Whether a thread has waited for a reply indirectly, as with {@code allOf} or a latch. */
+  private boolean isWokenByRpc(SimulatedThread thread) {
+    return running != null
+        && running.own != null
+        && running.own.completesRpc()
+        && LockSupport.getBlocker(thread.thread) instanceof Object blocker
+        && blocker.getClass().getName().matches(".*(CompletableFuture|CountDownLatch).*");
+  }
+
+  /** Whether another of the node's threads waits inside the class in which this one is blocked. */
+  boolean mayBeBlockedByOwn(SimulatedThread blocked) {
+    String type = blocked.stack()[0].getClassName().replaceFirst("\\$.*", "");
+    return alive.stream()
+        .filter(other -> other != blocked)
+        .flatMap(other -> Arrays.stream(other.stack()))
+        .anyMatch(frame -> frame.getClassName().startsWith(type));
+  }
+
+  void died(Throwable thrown, boolean isTask) {
+    guard.endIfStopped(); // the exception may wrap the error that ends the event
+    host.died(thrown, isTask);
+  }
+
+  /** Returns a task that another thread can run after all that the running code has done. */
+  Runnable handOver(Runnable task) {
+    observer.releases(task);
+    return () -> {
+      observer.acquires(task);
+      task.run();
+    };
+  }
+
+  /** Sets an alarm. Its action must not wait. */
+  Environment.Timer after(long nanos, Alarm.Kind kind, Runnable action) {
+    guard.checkUse();
+    return host.runLater(Duration.ofNanos(Math.max(0, nanos)), new Alarm(kind, action));
+  }
+
+  /**
+   * Forgets all threads, as a crash does. They never run again, not even their {@code finally}
+   * blocks, and the garbage collector frees them.
+   */
+  public void stop() {
+    rememberLongWait();
+    isStopped = true;
+    if (running != null) {
+      guard.endCall();
+    }
+  }
+
+  /** Describes the first task that has held up one of the node's own threads for long. */
+  public Optional<Located> longWait() {
+    rememberLongWait();
+    return longWait;
+  }
+
+  private void rememberLongWait() {
+    for (OwnThread thread : own.values()) {
+      if (longWait.isEmpty() && !isStopped) {
+        longWait = thread.longWait();
+      }
+    }
+  }
+
+  /** Lets the pauses of a node not count as waits of its tasks. */
+  public void resumed() {
+    own.values().forEach(OwnThread::restartClock);
+  }
+}

@@ -1,0 +1,29 @@
+package glomers.workbench.concurrent;
+
+import java.util.Random;
+
+/**
+ * Stands in for {@link ThreadLocalRandom}, and draws the numbers of the running node. That class is
+ * final, so {@link ConcurrentCode} replaces its name, and the two names must have the same length.
+ */
+public final class OwnRandom extends Random {
+  private static final long serialVersionUID = 1L;
+  private static final OwnRandom INSTANCE = new OwnRandom();
+
+  private OwnRandom() {}
+
+  public static OwnRandom current() {
+    return INSTANCE;
+  }
+
+  @Override
+  protected int next(int bits) {
+    return (int) (ClockCalls.nextSeed() >>> (Long.SIZE - bits));
+  }
+
+  /** The superclass would keep a number for the next call, which may be that of another run. */
+  @Override
+  public double nextGaussian() {
+    return NodeThreads.current().random.nextGaussian();
+  }
+}

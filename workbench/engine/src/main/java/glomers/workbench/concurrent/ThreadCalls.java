@@ -1,0 +1,133 @@
+package glomers.workbench.concurrent;
+
+import glomers.common.node.Environment;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Replaces the calls that create threads and executors, or make futures use them. */
+public final class ThreadCalls {
+  private ThreadCalls() {}
+
+  @Static(Thread.class)
+  public static Thread startVirtualThread(Runnable task) {
+    ProgramThread thread = new ProgramThread(task, "");
+    thread.isOfVirtual = true;
+    thread.start();
+    return thread;
+  }
+
+  public static Thread start(Thread.Builder builder, Runnable task) {
+    Thread thread = unstarted(builder, task);
+    thread.start();
+    return thread;
+  }
+
+  public static Thread unstarted(Thread.Builder builder, Runnable task) {
+    return like(builder.unstarted(task), task);
+  }
+
+  public static ThreadFactory factory(Thread.Builder builder) {
+    ThreadFactory real = builder.factory();
+    return task -> like(real.newThread(task), task);
+  }
+
+  /** Copies the settings of a real thread, which is never started. */
+  private static Thread like(Thread model, Runnable task) {
+    ProgramThread thread =
+        model.getName().matches("Thread-\\d+") // that number counts the threads of all simulations
+            ? new ProgramThread(task)
+            : new ProgramThread(task, model.getName());
+    thread.isOfVirtual = model.isVirtual();
+    thread.setUncaughtExceptionHandler(model.getUncaughtExceptionHandler());
+    return thread;
+  }
+
+  @Static(Executors.class)
+  public static ThreadFactory defaultThreadFactory() {
+    return ProgramThread::new;
+  }
+
+  @Static(Executors.class)
+  public static ExecutorService newVirtualThreadPerTaskExecutor() {
+    return newCachedThreadPool(factory(Thread.ofVirtual()));
+  }
+
+  @Static(Executors.class)
+  public static ExecutorService newThreadPerTaskExecutor(ThreadFactory factory) {
+    return newCachedThreadPool(factory);
+  }
+
+  @Static(Executors.class)
+  public static ExecutorService newCachedThreadPool(ThreadFactory factory) {
+    return new ProgramPool(
+        0, Integer.MAX_VALUE, 0, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
+  }
+
+  @Static(Executors.class)
+  public static ExecutorService newSingleThreadExecutor(ThreadFactory factory) {
+    return newFixedThreadPool(1, factory);
+  }
+
+  @Static(Executors.class)
+  public static ExecutorService newFixedThreadPool(int size, ThreadFactory factory) {
+    return new ProgramPool(size, size, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
+  }
+
+  @Static(Executors.class)
+  public static ScheduledExecutorService newSingleThreadScheduledExecutor(ThreadFactory factory) {
+    return new ProgramScheduler(1, factory);
+  }
+
+  @Static(Executors.class)
+  public static ScheduledExecutorService newScheduledThreadPool(int size, ThreadFactory factory) {
+    return new ProgramScheduler(size, factory);
+  }
+
+  /** Returns the executor of a future's {@code Async} methods. */
+  public static Executor defaultExecutor(CompletableFuture<?> future) {
+    return commonPool();
+  }
+
+  /** Supplies the executor that a call leaves out. */
+  public static Executor commonPool() {
+    return NodeThreads.current().commonPool;
+  }
+
+  @Static(CompletableFuture.class)
+  public static Executor delayedExecutor(long time, TimeUnit unit, Executor executor) {
+    return task -> later(unit.toNanos(time), Alarm.Kind.TASK, () -> executor.execute(task));
+  }
+
+  public static CompletableFuture<?> orTimeout(
+      CompletableFuture<?> future, long time, TimeUnit unit) {
+    return expire(
+        future, unit.toNanos(time), () -> future.completeExceptionally(new TimeoutException()));
+  }
+
+  public static CompletableFuture<?> completeOnTimeout(
+      CompletableFuture<Object> future, Object value, long time, TimeUnit unit) {
+    return expire(future, unit.toNanos(time), () -> future.complete(value));
+  }
+
+  private static CompletableFuture<?> expire(
+      CompletableFuture<?> future, long nanos, Runnable action) {
+    Environment.Timer alarm = later(nanos, Alarm.Kind.TIMEOUT, action);
+    future.whenComplete((_, _) -> alarm.cancel());
+    return future;
+  }
+
+  /** Runs a task after a delay, on a thread of its own. */
+  private static Environment.Timer later(long nanos, Alarm.Kind kind, Runnable task) {
+    NodeThreads node = NodeThreads.current();
+    Runnable ordered = node.handOver(task);
+    return node.after(nanos, kind, () -> new ProgramThread(ordered).start());
+  }
+}
