@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.acceptance.Executables;
 import glomers.workbench.cli.Glomers;
+import glomers.workbench.concurrent.NeedsThreads;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.nio.charset.Charset;
@@ -45,7 +46,8 @@ class StoredProjectIT {
   void after_an_update_maven_passes_a_solution_and_the_script_starts_it(String name)
       throws Exception {
     Path project = directory.resolve(name);
-    glomers("new", "3b", "solved", "--from", "3b");
+    glomers(
+        "new", "3b", "solved", "--from", NeedsThreads.Jvm.simulatesThreads() ? "3c-threads" : "3b");
     Path source = Path.of("src/main/java/broadcast/BroadcastNode.java");
     Files.createDirectories(project.resolve(source).getParent());
     Files.writeString(

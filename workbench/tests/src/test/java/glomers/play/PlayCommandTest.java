@@ -82,14 +82,14 @@ class PlayCommandTest {
   }
 
   @Test
-  void a_program_with_a_thread_is_refused_with_the_reason() throws Exception {
+  void a_program_that_needs_processes_is_refused_with_the_reason() throws Exception {
     String source =
         Files.readString(Programs.HOME.resolve("docs/mistakes/3c-three-tries/BroadcastNode.java"));
     Files.writeString(
         directory.resolve("BroadcastNode.java"),
-        source.replace("this.node = node;", "new Thread().start();"));
+        source.replace("this.node = node;", "args.parallelStream();"));
     CommandRun run = CommandRun.of(directory, "play", ".");
-    assertThat(run.output()).contains("can't be simulated", "new Thread().start();", POINTER);
+    assertThat(run.output()).contains("can't be simulated", "args.parallelStream();", POINTER);
     assertThat(run.status()).isEqualTo(254);
   }
 }

@@ -94,7 +94,7 @@ final class LearnCommand implements NodeCommand {
   @Option(
       names = "--real",
       description =
-          "Run your Java program as real processes, so that it can use threads. This takes"
+          "Run your Java program as real processes, even if it can't be simulated. This takes"
               + " about a minute.")
   private boolean real;
 

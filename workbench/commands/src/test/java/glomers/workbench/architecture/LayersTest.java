@@ -30,6 +30,7 @@ class LayersTest {
           List.of("network"),
           List.of("service"),
           List.of("guard"),
+          List.of("concurrent"),
           List.of("machine"),
           List.of("program"),
           List.of("program.executable"),

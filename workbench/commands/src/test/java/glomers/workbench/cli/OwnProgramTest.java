@@ -151,7 +151,7 @@ class OwnProgramTest {
   @Tag("slow")
   @Test
   void test_and_bench_compile_it_and_run_it_as_processes_which_may_do_more() throws Exception {
-    write(SOURCE.replace("values.add(", "Thread.yield(); values.add("));
+    write(SOURCE.replace("values.add(", "values.parallelStream(); values.add("));
     CommandLineRun run =
         glomers(
             "test", "--challenge", "3a", "--program", "mine", "--time-limit", "0.5", "--seed", "7");
@@ -188,18 +188,18 @@ class OwnProgramTest {
 
   @Test
   void what_a_simulation_does_not_offer_is_refused() throws Exception {
-    write(SOURCE.replace("values.add(", "Thread.yield(); values.add("));
+    write(SOURCE.replace("values.add(", "values.parallelStream(); values.add("));
     CommandLineRun run = glomers("simulate", "--challenge", "3a", "--program", "mine");
     assertThat(run.err())
         .startsWith(
-            "glomers: --program: mine can't be simulated:\nmine/Mine.java:15: error: Thread.y")
+            "glomers: --program: mine can't be simulated:\nmine/Mine.java:15: error: Collection.parallelStream")
         .endsWith("Use real processes instead: ./glomers test --program mine\n");
     assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);
   }
 
   @Test
   void compare_suggests_its_own_command_for_a_program_that_needs_processes() throws Exception {
-    write(SOURCE.replace("values.add(", "Thread.yield(); values.add("));
+    write(SOURCE.replace("values.add(", "values.parallelStream(); values.add("));
     CommandLineRun run = glomers("compare", "mine", "3b", "--no-report", "--", "x");
     assertThat(run.err()).endsWith(": ./glomers compare mine 3b --no-report --real -- x\n");
     assertThat(run.status()).isEqualTo(UserException.BAD_ARGUMENTS);

@@ -9,6 +9,7 @@ import glomers.common.node.NodeRuntime;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.common.testing.FakeEnvironment;
+import glomers.workbench.concurrent.JdkInternals;
 import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.LoadedProgram;
@@ -205,11 +206,18 @@ class NewProjectTest {
         <description>A node for challenge %s of Gossip Glomers, by Anna</description>
         <challenge>%2$s</challenge>
         <maven.compiler.release>21</maven.compiler.release>
+        <properties><argLine>%5$s-Xmx1g</argLine></properties>
         <build><glomers.name>%4$s</glomers.name></build>
         </project>
         """;
-    assertThat(nextPom(pom.formatted("first", "3a", "0.9", "old")))
-        .isEqualTo(pom.formatted("next", "3b", "1.0.0", directory + "/$1 &amp; 2/bin/glomers"));
+    assertThat(nextPom(pom.formatted("first", "3a", "0.9", "old", "")))
+        .isEqualTo(
+            pom.formatted(
+                "next",
+                "3b",
+                "1.0.0",
+                directory + "/$1 &amp; 2/bin/glomers",
+                JdkInternals.OPTIONS + " "));
   }
 
   @ParameterizedTest
@@ -217,7 +225,8 @@ class NewProjectTest {
   void a_pom_without_a_challenge_gets_the_new_one(String pom) throws Exception {
     assertThat(nextPom(pom))
         .isEqualToIgnoringWhitespace(
-            "<project><properties><challenge>3b</challenge></properties></project>");
+            "<project><properties><argLine>%s</argLine><challenge>3b</challenge></properties></project>"
+                .formatted(JdkInternals.OPTIONS));
   }
 
   private String nextPom(String pom) throws Exception {

@@ -1,8 +1,8 @@
 package glomers.workbench.cluster;
 
+import glomers.workbench.concurrent.NodeThreads;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingListener;
-import glomers.workbench.finding.Located;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Network;
 import java.util.List;
@@ -64,8 +64,8 @@ public interface Cluster {
   /** Describes the last output of a node. It may show why the node does not answer. */
   String lastWords(String node);
 
-  /** Says where a simulated node's own thread has waited for long, and for what. */
-  default Optional<Located> longWait(String node) {
+  /** Returns the threads of a simulated node; empty for a process. */
+  default Optional<NodeThreads> threads(String node) {
     return Optional.empty();
   }
 

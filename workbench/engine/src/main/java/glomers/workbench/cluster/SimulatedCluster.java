@@ -1,8 +1,8 @@
 package glomers.workbench.cluster;
 
 import glomers.common.node.NodeProgram;
+import glomers.workbench.concurrent.NodeThreads;
 import glomers.workbench.concurrent.ThreadUse;
-import glomers.workbench.finding.Located;
 import glomers.workbench.guard.ProgramGuard;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.network.Network;
@@ -150,7 +150,7 @@ public final class SimulatedCluster implements Cluster {
   }
 
   @Override
-  public Optional<Located> longWait(String node) {
-    return Optional.ofNullable(nodes.get(node)).flatMap(SimulatedNode::longWait);
+  public Optional<NodeThreads> threads(String node) {
+    return Optional.ofNullable(nodes.get(node)).map(SimulatedNode::threads);
   }
 }

@@ -173,8 +173,8 @@ final class SimulatedNode implements NodeThreads.Host, Network.Endpoint, Guarded
     waiting.clear();
   }
 
-  Optional<Located> longWait() {
-    return threads.longWait();
+  NodeThreads threads() {
+    return threads;
   }
 
   NodeOutputs outputs() {

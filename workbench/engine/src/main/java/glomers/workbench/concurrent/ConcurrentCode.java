@@ -132,7 +132,10 @@ public final class ConcurrentCode {
       type = type.insertParameterTypes(type.parameterCount(), descOf(supplier).returnType());
     }
     ClassDesc owner = original.owner().asSymbol();
-    if (original.opcode() == Opcode.INVOKESPECIAL) {
+    // The replaced methods of these two are final. For others, super would call the override again.
+    boolean isFinal = call.owner() == Object.class || call.owner() == Thread.class;
+    if (original.opcode() == Opcode.INVOKESPECIAL
+        && !(isFinal && Replacements.method(whole).isPresent())) {
       code.invokespecial(standIn(owner), call.name(), type, original.isInterface());
     } else if (Replacements.method(whole).orElse(null) instanceof Method replacement) {
       invoke(code, replacement);

@@ -34,6 +34,7 @@ public final class NodeThreads {
   /** The cause of the event that makes and starts the program. */
   public static final Object START = "main";
 
+  private static final int MAX_DESCRIBED = 3;
   private static final CarrierLocal<NodeThreads> CURRENT = new CarrierLocal<>(null);
 
   final Host host;
@@ -283,6 +284,18 @@ public final class NodeThreads {
         longWait = thread.longWait();
       }
     }
+  }
+
+  /** Says where the program's own threads wait; empty if none does. */
+  public Optional<Located> programWaits() {
+    Object[] sentences =
+        alive.stream()
+            .filter(thread -> thread.isOfProgram() && thread.line().isPresent())
+            .map(thread -> Located.of("One of its threads ", thread.describe(), "."))
+            .distinct()
+            .limit(MAX_DESCRIBED)
+            .toArray();
+    return Optional.of(Located.sentences(sentences)).filter(_ -> sentences.length > 0);
   }
 
   /** Lets the pauses of a node not count as waits of its tasks. */

@@ -4,7 +4,6 @@ import glomers.common.node.Environment;
 import glomers.common.protocol.Message;
 import glomers.common.protocol.MessageCodec;
 import glomers.workbench.finding.Located;
-import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.guard.ProgramHooks;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -91,16 +90,12 @@ final class OwnThread {
             .filter(_ -> simulated.activity().equals(Activity.LOCK))
             .map(OwnThread::describeHolder)
             .orElse(Located.of(ProgramHooks.START_A_THREAD));
-    return Optional.of(Located.of(holdsUp + " while it ", describe(simulated), ". ", advice));
+    return Optional.of(Located.of(holdsUp + " while it ", simulated.describe(), ". ", advice));
   }
 
   private static Located describeHolder(SimulatedThread holder) {
     return holder.line().isEmpty()
         ? Located.of("The code that took the lock has finished without releasing it")
-        : Located.of("The thread that holds the lock ", describe(holder));
-  }
-
-  private static Located describe(SimulatedThread thread) {
-    return Located.of(thread.activity(), ProgramFrames.place(" at ", thread.stack()));
+        : Located.of("The thread that holds the lock ", holder.describe());
   }
 }

@@ -1,6 +1,6 @@
 package glomers.workbench.concurrent;
 
-import glomers.workbench.guard.ProgramHooks;
+import glomers.common.node.Environment;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.DelayQueue;
 import java.util.concurrent.Delayed;
@@ -8,26 +8,31 @@ import java.util.concurrent.TimeUnit;
 
 /** Stands in for {@link DelayQueue}, whose {@code take} would wait for the machine's clock. */
 public class ProgramDelayQueue<E extends Delayed> extends DelayQueue<E> {
-  private CountDownLatch added = new CountDownLatch(1);
+  private CountDownLatch changed = new CountDownLatch(1);
 
   @Override
   public boolean offer(E element) {
-    added.countDown();
-    added = new CountDownLatch(1);
+    wakeTakers();
     return super.offer(element);
+  }
+
+  private void wakeTakers() {
+    changed.countDown();
+    changed = new CountDownLatch(1);
   }
 
   @Override
   public E take() throws InterruptedException {
-    E due = poll();
-    while (due == null) {
-      if (isEmpty()) {
-        ProgramHooks.endIfWaiting(this);
-        added.await();
-      } else {
-        WaitCalls.within(peek().getDelay(TimeUnit.NANOSECONDS), this, added::await);
+    E due;
+    while ((due = poll()) == null) {
+      long nanos = isEmpty() ? Long.MAX_VALUE : peek().getDelay(TimeUnit.NANOSECONDS);
+      Environment.Timer alarm =
+          NodeThreads.current().after(nanos, Alarm.Kind.SLEEP, this::wakeTakers);
+      try {
+        changed.await();
+      } finally {
+        alarm.cancel();
       }
-      due = poll();
     }
     return due;
   }

@@ -39,6 +39,7 @@ public class ProgramPool extends ThreadPoolExecutor {
     this(core, max, idle, unit, queue, ThreadCalls.defaultThreadFactory(), handler);
   }
 
+  @SuppressWarnings("this-escape") // the factory is first used for a task
   public ProgramPool(
       int core,
       int max,
@@ -47,31 +48,22 @@ public class ProgramPool extends ThreadPoolExecutor {
       BlockingQueue<Runnable> queue,
       ThreadFactory factory,
       RejectedExecutionHandler handler) {
-    super(
-        core, max, 0, unit, queue, task -> ProgramThread.behind(factory.newThread(task)), handler);
+    // A pool with one thread keeps it, so that its tasks stay ordered for the race detector.
+    super(max == 1 ? 1 : core, max, 0, unit, queue, handler);
+    setThreadFactory(task -> {
+      ProgramThread worker = (ProgramThread) factory.newThread(task);
+      worker.simulated.executor = this;
+      return worker.simulated.thread;
+    });
   }
 
   @Override
   public void execute(Runnable task) {
-    node.observer.releases(task);
+    node.observer.releases(this);
     super.execute(task);
     if (getQueue().size() > getPoolSize() - getActiveCount()) {
       node.observer.queues();
     }
-  }
-
-  @Override
-  protected void beforeExecute(Thread thread, Runnable task) {
-    node.observer.acquires(task);
-    if (getMaximumPoolSize() == 1) {
-      node.observer.acquires(this); // the previous task may have had another thread
-    }
-  }
-
-  @Override
-  protected void afterExecute(Runnable task, Throwable thrown) {
-    node.observer.releases(task);
-    node.observer.releases(this);
   }
 
   @Override
@@ -84,9 +76,7 @@ public class ProgramPool extends ThreadPoolExecutor {
 
   @Override
   public boolean awaitTermination(long time, TimeUnit unit) throws InterruptedException {
-    WaitCalls.within(unit.toNanos(time), this, ended::await);
-    node.observer.acquires(this);
-    return isTerminated();
+    return WaitCalls.await(ended, time, unit);
   }
 
   /** The JDK's text has an identity hash code, and ends up in the message of a rejection. */

@@ -5,15 +5,16 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Delayed;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -22,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  */
 public class ProgramScheduler extends ScheduledThreadPoolExecutor {
   private final NodeThreads node = NodeThreads.current();
-  private final ExecutorService pool;
+  private final ThreadPoolExecutor pool;
   private final Set<Task<?>> delayed = new LinkedHashSet<>();
   private boolean isShutdown;
 
@@ -32,7 +33,7 @@ public class ProgramScheduler extends ScheduledThreadPoolExecutor {
 
   public ProgramScheduler(int size, ThreadFactory factory) {
     super(size, factory);
-    pool = ThreadCalls.newFixedThreadPool(Math.max(1, size), factory);
+    pool = (ThreadPoolExecutor) ThreadCalls.newFixedThreadPool(Math.max(1, size), factory);
   }
 
   @Override
@@ -68,7 +69,9 @@ public class ProgramScheduler extends ScheduledThreadPoolExecutor {
   @Override
   public void shutdown() {
     isShutdown = true;
-    List.copyOf(delayed).stream().filter(task -> task.period > 0).forEach(it -> it.cancel(false));
+    List.copyOf(delayed).stream()
+        .filter(task -> task.period > 0 || !getExecuteExistingDelayedTasksAfterShutdownPolicy())
+        .forEach(it -> it.cancel(false));
     endIfDone();
   }
 
@@ -85,6 +88,22 @@ public class ProgramScheduler extends ScheduledThreadPoolExecutor {
     List.copyOf(delayed).forEach(task -> task.cancel(false));
     dropped.addAll(pool.shutdownNow());
     return dropped;
+  }
+
+  @Override
+  public boolean remove(Runnable task) {
+    return task instanceof Task<?> own && delayed.contains(own) && own.cancel(false);
+  }
+
+  @Override
+  public void setCorePoolSize(int size) {
+    pool.setMaximumPoolSize(Math.max(size, pool.getMaximumPoolSize()));
+    pool.setCorePoolSize(size);
+  }
+
+  @Override
+  public BlockingQueue<Runnable> getQueue() {
+    throw node.running().unsupported("looks into the queue of a scheduled executor");
   }
 
   @Override
@@ -118,8 +137,8 @@ public class ProgramScheduler extends ScheduledThreadPoolExecutor {
       if (isShutdown) {
         throw new RejectedExecutionException("the executor has been shut down");
       }
-      due = node.host.nanoTime() + Math.clamp(delay, 0, Long.MAX_VALUE / 2);
-      node.observer.releases(this);
+      due = node.host.nanoTime() + Math.min(delay, Long.MAX_VALUE / 2);
+      node.observer.releases(pool);
       if (delay <= 0) {
         pool.execute(this);
       } else {
@@ -130,7 +149,7 @@ public class ProgramScheduler extends ScheduledThreadPoolExecutor {
     }
 
     private void submit() {
-      due = node.host.nanoTime(); // the node may have been paused
+      due = node.host.nanoTime(); // the alarm may be late, as after a pause
       delayed.remove(this);
       pool.execute(this);
       endIfDone();

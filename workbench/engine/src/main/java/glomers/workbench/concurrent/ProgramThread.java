@@ -41,7 +41,7 @@ public class ProgramThread extends Thread {
 
   @Override
   public void interrupt() {
-    simulated.node.observer.releases(this);
+
     simulated.hasTimedOut = false;
     simulated.thread.interrupt();
   }
@@ -53,8 +53,14 @@ public class ProgramThread extends Thread {
 
   @Override
   public State getState() {
-    simulated.node.observer.acquires(this);
+
     return simulated.thread.getState();
+  }
+
+  @Override
+  @SuppressWarnings("deprecation") // a program may still call it
+  public long getId() {
+    return id;
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.time.chrono.Chronology;
 import java.time.temporal.TemporalAccessor;
 import java.util.Calendar;
 import java.util.Collection;
+import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.Timer;
@@ -53,7 +54,6 @@ public final class RefusedCalls {
           new Rule(Executor.class, "<init>|commonPool", THREAD),
           new Rule(ForkJoinTask.class, "fork|invokeAll", THREAD),
           new Rule(SubmissionPublisher.class, "<init>", THREAD),
-          new Rule(Timer.class, "<init>", THREAD),
           new Rule(Collection.class, "parallelStream", THREAD),
           new Rule(BaseStream.class, "parallel", THREAD),
           new Rule(Gatherers.class, "mapConcurrent", THREAD),
@@ -104,6 +104,9 @@ public final class RefusedCalls {
   }
 
   private static boolean hasTimeout(JdkCall call) {
+    if (call.owner() == Timer.class) {
+      return call.parameters().contains(Date.class.getName());
+    }
     return call.isOfConcurrent()
         && call.parameters().contains(TimeUnit.class.getName())
         && call.name().matches("await(?!Termination).*|(exchange|invoke|offer|poll|try).*");

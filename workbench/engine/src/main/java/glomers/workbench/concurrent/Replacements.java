@@ -9,6 +9,8 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Timer;
+import java.util.TimerTask;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.DelayQueue;
 import java.util.concurrent.Executors;
@@ -24,10 +26,18 @@ final class Replacements {
   /** The classes that have a stand-in, which is a subclass with the same constructors. */
   static final Map<Class<?>, Class<?>> STAND_INS =
       Map.of(
-          Thread.class, ProgramThread.class,
-          ThreadPoolExecutor.class, ProgramPool.class,
-          ScheduledThreadPoolExecutor.class, ProgramScheduler.class,
-          DelayQueue.class, ProgramDelayQueue.class);
+          Thread.class,
+          ProgramThread.class,
+          ThreadPoolExecutor.class,
+          ProgramPool.class,
+          ScheduledThreadPoolExecutor.class,
+          ProgramScheduler.class,
+          Timer.class,
+          ProgramTimer.class,
+          TimerTask.class,
+          ProgramTimer.Task.class,
+          DelayQueue.class,
+          ProgramDelayQueue.class);
 
   private static final Map<Class<?>, ThreadUse> USES =
       Map.of(

@@ -1,11 +1,11 @@
 package glomers.workbench.concurrent;
 
-import glomers.common.node.Node;
 import glomers.workbench.finding.Located;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.guard.CarrierLocal;
 import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.guard.ProgramGuard;
+import glomers.workbench.guard.ProgramHooks;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -32,9 +32,10 @@ public final class SimulatedThread implements ProgramGuard.Carried {
   final Thread thread;
   int number; // in the order of the starts on its node; 0 until it is started
   OwnThread own; // null if the program has started it
+  Object executor; // whose tasks it runs; usually null
   Object awaited; // what the program's latest call that may wait was made on
   boolean hasTimedOut; // whether an alarm has interrupted its wait
-  int yields; // since it last slept
+  int yields; // since it last waited
 
   // The JDK's task that continues the thread; null while the thread waits. Guarded by this.
   private Runnable continuation;
@@ -49,7 +50,7 @@ public final class SimulatedThread implements ProgramGuard.Carried {
   private void run() {
     try {
       runCode();
-      node.observer.releases(face);
+
     } catch (RuntimeException | Error e) {
       node.fail(e);
     }
@@ -58,7 +59,10 @@ public final class SimulatedThread implements ProgramGuard.Carried {
   private void runCode() {
     try {
       face.run();
-    } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
+    } catch (OutOfMemoryError | ProgramGuard.HaltedError e) {
+      throw e;
+    } catch (Throwable e) {
+      node.guard.endIfStopped();
       Thread.UncaughtExceptionHandler handler = face.getUncaughtExceptionHandler();
       handler = handler instanceof ThreadGroup ? node.defaultHandler : handler;
       try {
@@ -93,6 +97,9 @@ public final class SimulatedThread implements ProgramGuard.Carried {
    * turn, or else the order of the turns would depend on the machine.
    */
   void takeTurn() {
+    if (executor != null) {
+      node.observer.acquires(executor);
+    }
     do {
       awaitContinuation().run();
     } while (!endsTurn());
@@ -159,18 +166,27 @@ public final class SimulatedThread implements ProgramGuard.Carried {
   @Override
   public boolean mayWaitFor(Object target) {
     awaited = target;
+    yields = 0;
     return own == null || !awaitsReply();
   }
 
   private boolean awaitsReply() {
-    return awaited instanceof Future<?> future
-        && !future.isDone()
-        && future.getClass().getPackage() == Node.class.getPackage();
+    return ProgramHooks.isOfRpc(awaited) && !((Future<?>) awaited).isDone();
   }
 
   /** Whether the program has started this thread. Otherwise it is one of the node's own. */
   public boolean isOfProgram() {
     return own == null;
+  }
+
+  /** Whether the program has interrupted the thread, which has not noticed yet. */
+  public boolean isInterrupted() {
+    return thread.isInterrupted() && !hasTimedOut;
+  }
+
+  /** Returns the name that the program has given the thread, if it has. */
+  public Optional<String> name() {
+    return Optional.of(face.getName()).filter(name -> !name.matches("|(Thread|ForkJoin.*)-\\d+"));
   }
 
   public boolean isAlive() {
@@ -189,5 +205,10 @@ public final class SimulatedThread implements ProgramGuard.Carried {
   /** Says what the waiting thread does, such as "sleeps" or "waits for a lock". */
   public String activity() {
     return Activity.of(stack(), awaitsReply());
+  }
+
+  /** Like {@link #activity}, followed by the line. */
+  Located describe() {
+    return Located.of(activity(), ProgramFrames.place(" at ", stack()));
   }
 }

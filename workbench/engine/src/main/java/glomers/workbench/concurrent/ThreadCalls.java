@@ -46,6 +46,7 @@ public final class ThreadCalls {
             ? new ProgramThread(task)
             : new ProgramThread(task, model.getName());
     thread.isOfVirtual = model.isVirtual();
+    thread.setDaemon(model.isDaemon());
     thread.setUncaughtExceptionHandler(model.getUncaughtExceptionHandler());
     return thread;
   }

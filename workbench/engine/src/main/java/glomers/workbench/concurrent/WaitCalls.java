@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class WaitCalls {
   private static final long YIELD_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /** A thread that yields this often without sleeping is spinning, which takes too many turns. */
+  /** A thread that yields this often without waiting is spinning, which takes too many turns. */
   private static final int MAX_YIELDS = 200;
 
   private WaitCalls() {}
@@ -78,7 +78,7 @@ public final class WaitCalls {
   @Static(LockSupport.class)
   public static void parkNanos(long nanos) {
     SimulatedThread thread = waiter(LockSupport.class);
-    thread.yields = 0;
+
     Environment.Timer alarm =
         thread.node.after(nanos, Alarm.Kind.SLEEP, () -> LockSupport.unpark(thread.thread));
     LockSupport.park(thread);
@@ -87,10 +87,10 @@ public final class WaitCalls {
 
   @Static(Thread.class)
   public static void yield() {
-    SimulatedThread thread = waiter(Thread.class);
+    SimulatedThread thread = NodeThreads.current().running();
     int yields = thread.yields + 1;
     if (yields > MAX_YIELDS) {
-      throw thread.unsupported("spins instead of sleeping or waiting");
+      throw thread.unsupported("yields again and again instead of waiting");
     }
     parkNanos(YIELD_NANOS);
     thread.yields = yields;
@@ -141,9 +141,8 @@ public final class WaitCalls {
   }
 
   public static void join(Thread thread) throws InterruptedException {
-    ThreadObserver observer = waiter(thread).node.observer;
+    waiter(thread);
     ProgramThread.behind(thread).join();
-    observer.acquires(thread);
   }
 
   public static void join(Thread thread, long millis) throws InterruptedException {
@@ -164,10 +163,8 @@ public final class WaitCalls {
 
   public static Object poll(BlockingQueue<?> queue, long time, TimeUnit unit)
       throws InterruptedException {
-    Object[] taken = {Thread.currentThread().isInterrupted() ? null : queue.poll()};
-    if (taken[0] == null) {
-      within(unit.toNanos(time), queue, () -> taken[0] = queue.take());
-    }
+    Object[] taken = {null};
+    within(unit.toNanos(time), queue, () -> taken[0] = queue.take());
     return taken[0];
   }
 
@@ -178,7 +175,7 @@ public final class WaitCalls {
 
   public static boolean offer(BlockingQueue<Object> queue, Object item, long time, TimeUnit unit)
       throws InterruptedException {
-    return queue.offer(item) || within(unit.toNanos(time), queue, () -> queue.put(item));
+    return within(unit.toNanos(time), queue, () -> queue.put(item));
   }
 
   public static boolean await(CountDownLatch latch, long time, TimeUnit unit)
@@ -198,7 +195,7 @@ public final class WaitCalls {
   }
 
   public static boolean tryLock(Lock lock, long time, TimeUnit unit) throws InterruptedException {
-    return lock.tryLock() || within(unit.toNanos(time), lock, lock::lockInterruptibly);
+    return within(unit.toNanos(time), lock, lock::lockInterruptibly);
   }
 
   public static boolean tryAcquire(Semaphore permits, long time, TimeUnit unit)

@@ -1,5 +1,6 @@
 package glomers.workbench.guard;
 
+import glomers.common.node.Node;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -46,5 +47,10 @@ public final class ProgramHooks {
       guard.node().blocked();
       throw guard.blocked(ProgramFrames.atCaller());
     }
+  }
+
+  /** Whether an object is the future of an RPC, or is derived from one. */
+  public static boolean isOfRpc(Object target) {
+    return target instanceof Future && target.getClass().getPackage() == Node.class.getPackage();
   }
 }

@@ -1,14 +1,16 @@
 package glomers.workbench.run;
 
+import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.Cluster;
+import glomers.workbench.concurrent.NodeThreads;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
+import glomers.workbench.finding.Located;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
-/** Explains a simulated node's missing or late replies by the line at which the node waits. */
+/** Adds to a failed simulation at which lines its nodes wait, and for what. */
 final class LongWaits {
   private static final Set<FindingKind> SYMPTOMS =
       EnumSet.of(
@@ -20,20 +22,30 @@ final class LongWaits {
 
   private LongWaits() {}
 
-  /** Returns the run with each node's wait added to the first finding that it explains. */
+  /** Adds each node's wait to the first finding that it explains, or else as a note. */
   static Outcome explain(Outcome outcome, Cluster cluster) {
-    Map<String, Finding> first = new LinkedHashMap<>();
-    outcome.findings().stream()
-        .filter(finding -> SYMPTOMS.contains(finding.what()))
-        .forEach(finding -> finding.node().ifPresent(node -> first.putIfAbsent(node, finding)));
-    return first.isEmpty()
-        ? outcome
-        : outcome.reworded(finding ->
-            finding
-                .node()
-                .filter(node -> finding.equals(first.get(node)))
-                .flatMap(cluster::longWait)
-                .map(finding::withCause)
-                .orElse(finding));
+    Outcome explained = outcome;
+    for (String node : outcome.scenario().nodeIds()) {
+      Optional<NodeThreads> threads = cluster.threads(node);
+      Optional<Located> wait = threads.flatMap(NodeThreads::longWait);
+      Finding symptom = firstSymptom(outcome, node).orElse(null);
+      if (symptom != null) {
+        Finding caused =
+            wait.or(() -> threads.flatMap(NodeThreads::programWaits))
+                .map(symptom::withCause)
+                .orElse(symptom);
+        explained = explained.reworded(it -> it.equals(symptom) ? caused : it);
+      } else if (wait.isPresent() && outcome.verdict() == Verdict.INVALID) {
+        explained =
+            explained.with(new Finding(FindingKind.STILL_WAITS, Optional.of(node), wait.get()));
+      }
+    }
+    return explained;
+  }
+
+  private static Optional<Finding> firstSymptom(Outcome outcome, String node) {
+    return outcome.findings().stream()
+        .filter(it -> SYMPTOMS.contains(it.what()) && it.node().equals(Optional.of(node)))
+        .findFirst();
   }
 }

@@ -177,6 +177,12 @@ public record Outcome(
         abortedBy.map(rewording));
   }
 
+  /** The same run, with one more finding. */
+  Outcome with(Finding finding) {
+    List<Finding> all = Stream.concat(findings.stream(), Stream.of(finding)).toList();
+    return with(scenario, quiescence, all, completed, abortedBy);
+  }
+
   /** The same completed run, with a finding about a message that a node resent until the end. */
   public Outcome withRetries(Finding finding, Packet repeated) {
     Optional<Retransmissions.Pair> pair =

@@ -2,6 +2,7 @@ package glomers.workbench.run;
 
 import glomers.workbench.cluster.Cluster;
 import glomers.workbench.cluster.Silence;
+import glomers.workbench.concurrent.NodeThreads;
 import glomers.workbench.finding.Excuse;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.finding.FindingKind;
@@ -212,7 +213,8 @@ final class Watchers implements Cluster.Listener {
   }
 
   private Silence unexamined(String node) {
-    String guess = cluster.longWait(node).isPresent() ? "" : waiting.words(node);
+    String guess =
+        cluster.threads(node).flatMap(NodeThreads::longWait).isPresent() ? "" : waiting.words(node);
     return new Silence(guess, lastWords(node), Excuse.NOTICEABLE);
   }
 

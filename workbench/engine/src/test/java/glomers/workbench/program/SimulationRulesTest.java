@@ -16,44 +16,26 @@ class SimulationRulesTest {
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '`',
-      value = {
-        "new Thread(() -> {}).start();                        | Thread.start can use another thread",
-        "new Thread() {}.run();                               | new Thread can use another thread",
-        "Runnable r = Executors::newCachedThreadPool;         | Executors.newCachedThreadPool"
-            + " can use another thread",
-        "new ForkJoinPool(2).submit(() -> 1);                 | ForkJoinPool.submit can use another"
-            + " thread",
-        "new Timer(true);                                     | new Timer can use another thread",
-        "CompletableFuture.runAsync(() -> {});                | CompletableFuture.runAsync can use"
-            + " another thread",
-        "java.util.stream.Gatherers.mapConcurrent(2, it -> it); | Gatherers.mapConcurrent can use another thread",
-        "values.parallelStream().count();                     | Collection.parallelStream can use"
-            + " another thread",
-        "values.stream().parallel().count();                  | BaseStream.parallel can use another"
-            + " thread",
-        "try { Thread.sleep(5); } catch (Exception e) {}      | Thread.sleep can pause the thread, which would",
-        "try { TimeUnit.HOURS.sleep(5); } catch (Exception e) {} | TimeUnit.sleep can pause the"
-            + " thread, which would",
-        "try { values.wait(5); } catch (Exception e) {}       | Object.wait can pause the thread, which would",
-        "try { new CompletableFuture<Long>().get(5, TimeUnit.HOURS); } catch (Exception e) {} |"
-            + " CompletableFuture.get can pause the thread",
-        "System.currentTimeMillis();                          | System.currentTimeMillis reads the",
-        "java.time.Instant.now();                             | Instant.now reads the machine's"
-            + " clock",
-        "java.time.InstantSource.system();                    | InstantSource.system reads the",
-        "java.time.Clock.systemUTC();                         | Clock.systemUTC reads the",
-        "java.time.chrono.IsoChronology.INSTANCE.dateNow();   | IsoChronology.dateNow reads the",
-        "Calendar.getInstance();                              | Calendar.getInstance reads the",
-        "new Date();                                          | new Date reads the machine's clock",
-        "Math.random();                                       | Math.random uses random numbers",
-        "new Random().nextInt();                              | new Random uses random numbers",
-        "ThreadLocalRandom.current().nextInt();               | ThreadLocalRandom.current uses",
-        "Collections.shuffle(values);                         | Collections.shuffle uses random",
-        "System.exit(1);                                      | System.exit exits the process, but"
-            + " all",
-        "Runtime.getRuntime().halt(1);                        | Runtime.halt exits the process, but"
-            + " all"
-      })
+      textBlock =
+          """
+          new Thread(null, null, "t", 1).start();                 | new Thread can use a thread or a process that
+          Runnable r = Executors::newWorkStealingPool;            | Executors.newWorkStealingPool can use a thread
+          new ForkJoinPool(2) {}.submit(() -> 1);                 | new ForkJoinPool can use a thread
+          ForkJoinTask.adapt(() -> {}).fork();                    | ForkJoinTask.fork can use a thread
+          java.util.stream.Gatherers.mapConcurrent(2, it -> it);  | Gatherers.mapConcurrent can use a thread
+          values.parallelStream().count();                        | Collection.parallelStream can use a thread
+          values.stream().parallel().count();                     | BaseStream.parallel can use a thread
+          try { new Exchanger<>().exchange(1, 5, TimeUnit.DAYS); } catch (Exception e) {} | Exchanger.exchange waits for the machine's clock
+          ((Timer) null).schedule(null, new Date(5));             | Timer.schedule waits for the machine's clock
+          java.time.LocalDate.now(java.time.ZoneOffset.UTC);      | LocalDate.now reads the machine's clock
+          java.time.chrono.IsoChronology.INSTANCE.dateNow();      | IsoChronology.dateNow reads the
+          Calendar.getInstance();                                 | Calendar.getInstance reads the
+          new java.security.SecureRandom();                       | new java.security.SecureRandom uses random numbers
+          java.util.random.RandomGenerator.of("Random");          | RandomGenerator.of uses random numbers
+          java.util.random.RandomGeneratorFactory.getDefault().create(); | RandomGeneratorFactory.create uses random
+          System.exit(1);                                         | System.exit exits the process, but all
+          Runtime.getRuntime().halt(1);                           | Runtime.halt exits the process, but all
+          """)
   void what_a_simulation_does_not_offer_is_named_with_its_place(String code, String problem)
       throws Exception {
     Compiled compiled = (Compiled) Source.compile(directory, Source.program(code, ""));
@@ -68,16 +50,16 @@ class SimulationRulesTest {
   @Test
   void the_caret_is_below_the_name_of_the_method() throws Exception {
     Compiled compiled =
-        (Compiled) Source.compile(directory, Source.program("long t = System.nanoTime();", ""));
+        (Compiled) Source.compile(directory, Source.program("var t = Calendar.getInstance();", ""));
     assertThat(compiled.notSimulated().get(0).text())
         .isEqualTo(
             directory.resolve("Mine.java")
                 + """
-                :20: error: System.nanoTime reads the machine's clock, but a simulation has its \
+                :20: error: Calendar.getInstance reads the machine's clock, but a simulation has its \
                 own clock
-                    long t = System.nanoTime();
-                                    ^
-                To read the simulated clock: node.nanoTime()\
+                    var t = Calendar.getInstance();
+                                     ^
+                To read the simulated clock: System.nanoTime() or Instant.now()\
                 """);
   }
 
@@ -89,6 +71,8 @@ class SimulationRulesTest {
         node.rpc("n1", new Read(), ReadOk.class, java.time.Duration.ofSeconds(1))
             .thenAccept(reply -> node.log("at " + node.nanoTime()));
         Collections.shuffle(values, new Random(node.random().nextLong()));
+        java.time.Instant.now(java.time.Clock.systemUTC()); Math.random();
+        java.util.random.RandomGeneratorFactory.getDefault().create(5);
         wait(5); synchronized (values) { values.notifyAll(); }
         Thread.currentThread().getName(); new Date(5); values.stream().sequential().count();
         CompletableFuture.completedFuture(5).join(); Thread.onSpinWait();

@@ -146,6 +146,8 @@ final class ReadTracker {
     } else if ((name.equals("hasNext") && isFalse && callBeforeLast.equals("iterator"))
         || (hadNoIteration && result == null)) {
       return Optional.of(new Lookup("the loop has nothing to iterate over", true));
+    } else if ((name.equals("notify") || name.equals("signal")) && result != NO_RESULT) {
+      return Optional.of(new Lookup(name + "() wakes at most one of the waiting threads", true));
     } else if (path.isEmpty() || !isCollectionCall) {
       return Optional.empty();
     }
@@ -160,6 +162,8 @@ final class ReadTracker {
         path.get().strip() + "." + name + "(" + keyText + (arguments.length > 2 ? ", …)" : ")");
     if (removesNothing) {
       return Optional.of(new Lookup(callText + " removes nothing", true));
+    } else if (name.startsWith("offer") && isFalse) {
+      return Optional.of(new Lookup(callText + " returns false: the queue has no room", true));
     } else if (addsNothing) {
       return Optional.of(new Lookup(callText + " returns false: nothing is new", true));
     } else if (name.equals("putIfAbsent") && result != null && result != NO_RESULT) {

@@ -42,7 +42,10 @@ final class ThreadSteps {
     if (thread.isOfProgram()) {
       SourceLocation line = ProgramFrames.locationOf(new Throwable());
       SourceLocation origin = line.isKnown() ? line : scheduledAt;
-      names.put(thread, origin.isKnown() ? "the thread of line " + origin.line() : "a thread");
+      String given = thread.name().map(" \"%s\""::formatted).orElse("");
+      names.put(
+          thread,
+          origin.isKnown() ? "the thread" + given + " of line " + origin.line() : "a thread");
       record(line, "starts a thread");
     }
   }

@@ -37,6 +37,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GuardedProgramTest {
   private static final Scenario SCENARIO = ScenarioBuilder.of(Challenge.C3A).seconds(2).build();
 
+  private static final String RPC =
+      "node.rpc(\"n0\", new Read(), ReadOk.class, java.time.Duration.ofSeconds(1)).toCompletableFuture()";
+
   @TempDir private Path directory;
   private final List<String> log = new ArrayList<>();
 
@@ -70,29 +73,24 @@ class GuardedProgramTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "node.rpc(\"n0\", request.body(), BroadcastOk.class,"
-            + " java.time.Duration.ofSeconds(1)).toCompletableFuture().join();",
-        "try { new LinkedBlockingQueue<Long>().take(); } catch (InterruptedException e) { }",
-        "try { new CountDownLatch(1).await(); } catch (InterruptedException e) { }",
-        "List.of(new CompletableFuture<Long>()).forEach(CompletableFuture::join);",
-        "Runnable waits = new CompletableFuture<Long>() {}::join; waits.run();",
-        "node.runLater(java.time.Duration.ZERO, new CompletableFuture<Long>()::join);",
-        "BlockingQueue<Long> queue = new LinkedBlockingQueue<>(); Callable<Long> takes = queue::take; try { takes.call(); } catch (Exception e) { }",
-        "try { new CompletableFuture<Long>().join(); } catch (Throwable e) { e.printStackTrace(); }",
-        "node.rpc(\"n0\", new Read(), ReadOk.class, java.time.Duration.ofSeconds(1)).thenRun(() -> new CompletableFuture<Long>().join());",
-        "synchronized (this) { try { wait(); } catch (InterruptedException e) { } }",
-        "var lock = new java.util.concurrent.locks.ReentrantLock(); lock.lock();"
-            + " lock.newCondition().awaitUninterruptibly();"
+        "RPC.join();",
+        "List.of(RPC).forEach(CompletableFuture::join);",
+        "Runnable waits = RPC::join; waits.run();",
+        "node.runLater(java.time.Duration.ZERO, UNSENT::join);",
+        "Callable<?> gets = RPC::get; try { gets.call(); } catch (Exception e) { }",
+        "try { RPC.join(); } catch (Throwable e) { e.printStackTrace(); }",
+        "RPC.thenRun(() -> RPC.join());"
       })
-  void a_handler_that_waits_for_another_thread_is_named_with_its_line(String code)
-      throws Exception {
-    Outcome outcome = simulate(code, "");
+  void a_handler_that_waits_for_a_reply_is_named_with_its_line(String code) throws Exception {
+    Outcome outcome =
+        simulate(
+            code.replace("UNSENT", "RPC.thenCompose(_ -> new CompletableFuture<>())")
+                .replace("RPC", RPC),
+            "");
     assertThat(outcome.findings())
         .extracting(Finding::message)
         .contains(
-            "n0 made a blocking call at Mine.java:20, in broadcast. In a simulation, blocking stops"
-                + " all nodes and the clock. To handle a reply when it arrives, use"
-                + " node.rpc(…).thenAccept(reply -> …) or whenComplete((reply, failure) -> …)");
+            "n0 made a blocking call at Mine.java:20, in broadcast. While a handler, a callback or a timer task waits, the messages or timers behind it wait, too. To handle a reply when it arrives, use node.rpc(…).thenAccept(reply -> …) or whenComplete((reply, failure) -> …). To wait without holding up the node, start a thread: Thread.startVirtualThread(() -> …)");
     assertThat(outcome.exceptions()).isEmpty();
     assertThat(log).isEmpty();
   }
@@ -101,9 +99,7 @@ class GuardedProgramTest {
   void what_a_halted_handler_prints_does_not_appear_later() throws Exception {
     for (String text : List.of("late", "later, and longer")) {
       simulate(
-          "try { new CompletableFuture<Long>().join(); } finally { System.err.println(\"%s\"); }"
-              .formatted(text),
-          "");
+          "try { %s.join(); } finally { System.err.println(\"%s\"); }".formatted(RPC, text), "");
     }
     simulate("System.err.println(\"next\");", "");
     assertThat(log).isNotEmpty().containsOnly("next");
@@ -154,7 +150,7 @@ class GuardedProgramTest {
             "node.runLater(java.time.Duration.ZERO, this::task);",
             """
             private void task() {
-              synchronized (values) { try { values.wait(0); } catch (InterruptedException e) { } }
+              var lock = new java.util.concurrent.locks.StampedLock(); lock.writeLock(); lock.writeLock();
             }
             """);
     assertThat(text(outcome, "handler-timeout"))
@@ -271,12 +267,12 @@ class GuardedProgramTest {
     // The compiler's rules refuse it, but a library may start a thread, too.
     Outcome outcome =
         simulate(
-            "Thread t = new Thread(() -> node.log(\"hello\"), \"mine\"); t.start();"
-                + " try { t.join(); } catch (InterruptedException e) { }",
+            "var started = ForkJoinTask.adapt(() -> { Thread.currentThread().setName(\"mine\"); node.log(\"hello\"); });"
+                + " var pool = new ForkJoinPool(1); pool.execute(started); while (!started.isDone()) { } pool.shutdown();",
             "");
-    assertThat(text(outcome, "program-failed"))
-        .startsWith(
-            "the program used its Node object from another thread, 'mine'. In a simulation, code");
+    assertThat(text(outcome, "not-simulated"))
+        .contains("the program used its Node object from a real thread, 'mine'", "--real");
+    assertThat(outcome.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(log).doesNotContain("hello");
   }
 

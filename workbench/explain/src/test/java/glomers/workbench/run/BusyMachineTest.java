@@ -8,6 +8,7 @@ import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.NodeLog;
 import glomers.workbench.cluster.NodeObserver;
 import glomers.workbench.cluster.SimulatedCluster;
+import glomers.workbench.concurrent.ThreadUse;
 import glomers.workbench.correct.Variants;
 import glomers.workbench.gallery.SendsOnce;
 import glomers.workbench.guard.ProgramGuard;
@@ -39,7 +40,7 @@ class BusyMachineTest {
 
   @Test
   void nothing_is_late_in_virtual_time() {
-    Outcome outcome = Simulation.run(scenario().build(), () -> new Storing(0));
+    Outcome outcome = Simulation.run(scenario().build(), SendsOnce::new);
     assertThat(outcome.lateness().count()).isPositive();
     assertThat(outcome.lateness().quantileMillis(1)).isZero();
     assertThat(VerdictText.block(outcome, List.of())).doesNotContain("delivery");
@@ -84,7 +85,7 @@ class BusyMachineTest {
     SimulatedCluster cluster =
         new SimulatedCluster(
             loop,
-            () -> new Storing(busyNanos),
+            ThreadUse.NONE.declaredFor(() -> new Storing(busyNanos)), // it may really wait
             List.of(),
             scenario,
             NodeLog.NONE,

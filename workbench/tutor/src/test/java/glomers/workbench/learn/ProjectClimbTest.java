@@ -111,10 +111,10 @@ class ProjectClimbTest {
   }
 
   @Test
-  void both_kinds_of_test_name_the_command_for_a_program_with_threads() throws Exception {
+  void both_kinds_of_test_name_the_command_for_a_program_that_needs_processes() throws Exception {
     Files.writeString(
         directory.resolve("Mine.java"),
-        SHOWS_TWICE.replace("values.add(", "new Thread(); values.add("));
+        SHOWS_TWICE.replace("values.add(", "values.parallelStream(); values.add("));
     String[] advice = {"can't be simulated", "processes instead: ./glomers learn ", " --real"};
     assertThatThrownBy(climb()::steps)
         .hasMessageContainingAll(advice)

@@ -131,7 +131,7 @@ class RaceCheckTest {
   @ValueSource(
       strings = {
         "List.of(RPC.toCompletableFuture()).forEach(java.util.concurrent.CompletableFuture::join);",
-        "node.runLater(java.time.Duration.ZERO, new java.util.concurrent.CompletableFuture<Long>()::join);",
+        "node.runLater(java.time.Duration.ZERO, RPC.toCompletableFuture().thenCompose(_ -> new java.util.concurrent.CompletableFuture<>())::join);",
         "try { RPC.toCompletableFuture().join(); } catch (Throwable e) { values.add(-77L); }",
         "while (true) try { RPC.toCompletableFuture().get(); break; } catch (Exception e) {}",
         "while (true) try { RPC.toCompletableFuture().join(); break; } catch (Throwable e) {}",

@@ -1,5 +1,6 @@
 package glomers.workbench.threads.interleaving;
 
+import glomers.workbench.guard.ProgramHooks;
 import glomers.workbench.instrumentation.MethodEffects;
 import glomers.workbench.instrumentation.Views;
 import glomers.workbench.threads.HappensBefore;
@@ -64,6 +65,15 @@ final class BlockingCalls {
    */
   boolean emulate(ControlledThread current, MethodEffects call, Object[] arguments, int site) {
     Object receiver = arguments[0];
+    boolean isLock = receiver instanceof Lock || receiver instanceof StampedLock;
+    current.awaitsSignal = !isLock && !ProgramHooks.isOfRpc(receiver);
+    boolean isComplete = emulate(current, call, receiver, arguments, site);
+    current.awaitsSignal = false;
+    return isComplete;
+  }
+
+  private boolean emulate(
+      ControlledThread current, MethodEffects call, Object receiver, Object[] arguments, int site) {
     result = null;
     if (call.isMonitorMethod()) {
       return emulateMonitorCall(current, call.name(), receiver, site);

@@ -80,10 +80,6 @@ final class Clients implements SmallCluster.Surroundings {
     return (int) cluster.waiting().stream().filter(task -> task.message().isEmpty()).count();
   }
 
-  boolean waitsWithTimer() {
-    return scheduler.hasBlocked() && pendingTimers() > 0;
-  }
-
   /** Lets the cluster run on, and returns the number of timers that keep repeating. */
   int repeatingTimers() {
     return chains.countEndless(cluster);

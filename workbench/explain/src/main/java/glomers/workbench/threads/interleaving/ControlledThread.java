@@ -42,6 +42,7 @@ final class ControlledThread implements Observer {
   private volatile boolean isPaused;
   boolean isDone;
   int waitsAt = -1; // the site at which this thread is blocked, or -1
+  boolean awaitsSignal; // whether it waits for something that a timer might provide
   Object awaitedLock; // the lock that this thread is blocked on, or null
   int callSite; // the site of the latest library call
   long waitsSince;

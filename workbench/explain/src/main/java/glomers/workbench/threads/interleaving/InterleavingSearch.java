@@ -170,11 +170,7 @@ final class InterleavingSearch implements GuardedNode {
       ScheduledRun run = run(frontier.concurrentCalls, ThreadSchedule.of(first), Mode.SEQUENTIAL);
       calls = run.names().size();
       Optional<FailingRun> blocked = findHang(run);
-      if (blocked.isPresent() && mayAwaitTimer()) {
-        isFutile = true;
-        return recordProblem(
-            Located.of("a call waits, perhaps for a timer, which the search can't run meanwhile"));
-      } else if (blocked.isPresent()) {
+      if (blocked.isPresent()) {
         // Only concurrent runs record the source lines to show, so rerun the calls concurrently.
         Optional<FailingRun> again =
             findHang(run(frontier.concurrentCalls, run.schedule(), Mode.DETAILED));
@@ -188,13 +184,6 @@ final class InterleavingSearch implements GuardedNode {
       }
     }
     return Optional.empty();
-  }
-
-  /** Whether the latest run has ended with a call that waits, although a timer is pending. */
-  private boolean mayAwaitTimer() {
-    return program.nodes().threadUse() == ThreadUse.WAITS
-        && clients != null
-        && clients.waitsWithTimer();
   }
 
   private static Optional<FailingRun> findHang(ScheduledRun run) {
@@ -320,6 +309,12 @@ final class InterleavingSearch implements GuardedNode {
             };
       }
       taskCount += clients.cluster().tasksRun();
+      if (scheduler.awaitsSignal() && clients.pendingTimers() > 0) {
+        recordProblem(
+            Located.of("a call may wait for a timer, which the search can't run meanwhile"));
+        failures = Set.of();
+        isFutile = true;
+      }
       // Exceptions that occur sequentially are not reported as failures, but they may hide bugs.
       if (mode == Mode.SEQUENTIAL) {
         clients.exceptions().forEach(it -> recordProblem(it.words()));

@@ -28,6 +28,7 @@ final class Scheduler {
   private final List<InterleavingFailure> failures = new ArrayList<>();
   private final long maxSteps;
   private long longestCall;
+  private boolean awaitsSignal;
 
   /**
    * Creates a scheduler for one run.
@@ -78,8 +79,9 @@ final class Scheduler {
     return all;
   }
 
-  boolean hasBlocked() {
-    return !turns.blocked().isEmpty();
+  /** Whether a call was left waiting for something other than a lock or a reply. */
+  boolean awaitsSignal() {
+    return awaitsSignal;
   }
 
   boolean isStopped() {
@@ -147,6 +149,7 @@ final class Scheduler {
       for (ControlledThread thread : turns.blocked()) {
         SourceLocation location = site(thread.waitsAt).location();
         locations.add(location);
+        awaitsSignal |= thread.awaitsSignal;
         waiting.add(location + " while handling " + thread.name());
       }
       failures.add(

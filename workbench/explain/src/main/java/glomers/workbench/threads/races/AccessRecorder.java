@@ -13,6 +13,10 @@ import glomers.workbench.threads.VectorClock;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
@@ -29,6 +33,7 @@ final class AccessRecorder implements Observer {
   private final AccessedState state;
   private final IdentityHashMap<Object[], LibraryCall> activeCalls = new IdentityHashMap<>();
   private final IdentityHashMap<Object, Object> locksByCondition = new IdentityHashMap<>();
+  private final VectorClock turns = new VectorClock();
   private final boolean hasThreads; // whether the threads are simulated, so that they can wait
   private Object valueToWrite; // the program is about to store this in a field; may be null
   private Object result;
@@ -54,6 +59,20 @@ final class AccessRecorder implements Observer {
 
   LogicalThreads threads() {
     return threads;
+  }
+
+  /** Records that a simulated thread waits, or has ended. */
+  void endTurn() {
+    happensBefore.pause();
+    turns.join(release());
+  }
+
+  /**
+   * Orders the running thread after all turns so far. This stands in for the edges from the end of
+   * a thread or task, and from an interrupt, whose beginnings lie inside the JDK.
+   */
+  void seeAllTurns() {
+    acquire(turns);
   }
 
   HappensBefore happensBefore() {
@@ -186,6 +205,9 @@ final class AccessRecorder implements Observer {
       return; // the program overrides the method, or it is one of a monitor
     }
     awaitedLock(effects, arguments).ifPresent(happensBefore::lock);
+    if (seesEnd(call.receiver(), effects.name())) {
+      seeAllTurns();
+    }
     if (returned instanceof Condition && call.receiver() instanceof Lock lock) {
       locksByCondition.put(returned, views.backingObject(lock));
     }
@@ -199,6 +221,18 @@ final class AccessRecorder implements Observer {
     if (returned != null && arguments.length > 0 && !call.effects().returnsView()) {
       state.nameElement(returned, views.backingObject(arguments[0]));
     }
+  }
+
+  /** Whether a call may show that a thread or a task has ended. */
+  private static boolean seesEnd(Object receiver, String method) {
+    return switch (receiver) {
+      case Thread _ -> method.matches("join|isAlive|getState");
+      case ExecutorService _ -> method.matches("(invoke|await).*|close|isTerminated");
+      case CompletionStage<?> _ -> false; // HappensBefore knows who completes a stage
+      case Future<?> _ -> !method.equals("cancel");
+      case CompletionService<?> _ -> !method.equals("submit");
+      case null, default -> false;
+    };
   }
 
   /** Returns the lock that a call releases while it awaits a condition. */

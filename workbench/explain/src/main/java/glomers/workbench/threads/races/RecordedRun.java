@@ -198,8 +198,11 @@ final class RecordedRun implements SmallCluster.Surroundings {
             own,
             () -> {
               order.resume();
+              if (thread.isInterrupted()) {
+                recorder.seeAllTurns();
+              }
               turn.run();
-              order.pause();
+              recorder.endTurn();
             });
   }
 
