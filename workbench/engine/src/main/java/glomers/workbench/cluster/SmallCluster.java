@@ -49,6 +49,7 @@ public final class SmallCluster {
   private final NavigableMap<EventLoop.Event, NodeTask> waiting = new TreeMap<>();
   private int tasksRun;
   private boolean hasAskedService;
+  private boolean hasSetTimer;
 
   /**
    * A unit of work on a node: its startup, the handling of a message, or a timer's task.
@@ -153,6 +154,10 @@ public final class SmallCluster {
   /** Whether a node has sent a request to a service. Unlike in a test, no service answers. */
   public boolean hasAskedService() {
     return hasAskedService;
+  }
+
+  public boolean hasSetTimer() {
+    return hasSetTimer;
   }
 
   /** Returns the tasks for messages in flight and for pending timers, earliest first. */
@@ -280,6 +285,7 @@ public final class SmallCluster {
 
     @Override
     public Timer runLater(Duration delay, Runnable task) {
+      hasSetTimer = true;
       EventLoop.Event event =
           schedule(delay.toNanos(), new NodeTask(id, task, () -> threads.run(task, task)));
       return () -> {

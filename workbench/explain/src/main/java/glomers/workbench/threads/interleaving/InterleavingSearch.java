@@ -309,7 +309,7 @@ final class InterleavingSearch implements GuardedNode {
             };
       }
       taskCount += clients.cluster().tasksRun();
-      if (scheduler.awaitsSignal() && clients.pendingTimers() > 0) {
+      if (scheduler.awaitsSignal() && clients.cluster().hasSetTimer()) {
         recordProblem(
             Located.of("a call may wait for a timer, which the search can't run meanwhile"));
         failures = Set.of();
