@@ -41,10 +41,16 @@ final class Replacements {
 
   private static final Map<Class<?>, ThreadUse> USES =
       Map.of(
-          BasicCalls.class, ThreadUse.NONE,
-          ClockCalls.class, ThreadUse.CLOCKS,
-          WaitCalls.class, ThreadUse.THREADS,
-          ThreadCalls.class, ThreadUse.THREADS);
+          BasicCalls.class,
+          ThreadUse.NONE,
+          ClockCalls.class,
+          ThreadUse.CLOCKS,
+          AttemptCalls.class,
+          ThreadUse.WAITS,
+          WaitCalls.class,
+          ThreadUse.THREADS,
+          ThreadCalls.class,
+          ThreadUse.THREADS);
 
   private static final Map<String, List<Method>> METHODS =
       USES.keySet().stream()

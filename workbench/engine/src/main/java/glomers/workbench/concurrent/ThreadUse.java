@@ -10,9 +10,9 @@ public enum ThreadUse {
   NONE,
   /** It reads the JDK's clocks, or draws the JDK's random numbers. */
   CLOCKS,
-  /** It has calls that may wait without a timeout, so the node's own threads are simulated. */
+  /** It has calls that may have to wait, so the node's own threads are simulated. */
   WAITS,
-  /** It starts threads, sleeps, or waits with a timeout. */
+  /** It starts threads, or lets time pass, as a sleep does. */
   THREADS;
 
   /** Makes the nodes of a program that {@link ConcurrentCode} has rewritten. */

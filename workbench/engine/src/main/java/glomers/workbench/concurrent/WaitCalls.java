@@ -3,16 +3,12 @@ package glomers.workbench.concurrent;
 import glomers.common.node.Environment;
 import glomers.workbench.guard.ProgramHooks;
 import java.time.Duration;
-import java.util.concurrent.BlockingDeque;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -161,23 +157,6 @@ public final class WaitCalls {
     throw new TimeoutException();
   }
 
-  public static Object poll(BlockingQueue<?> queue, long time, TimeUnit unit)
-      throws InterruptedException {
-    Object[] taken = {null};
-    within(unit.toNanos(time), queue, () -> taken[0] = queue.take());
-    return taken[0];
-  }
-
-  public static Object pollFirst(BlockingDeque<?> queue, long time, TimeUnit unit)
-      throws InterruptedException {
-    return poll(queue, time, unit);
-  }
-
-  public static boolean offer(BlockingQueue<Object> queue, Object item, long time, TimeUnit unit)
-      throws InterruptedException {
-    return within(unit.toNanos(time), queue, () -> queue.put(item));
-  }
-
   public static boolean await(CountDownLatch latch, long time, TimeUnit unit)
       throws InterruptedException {
     return within(unit.toNanos(time), latch, latch::await);
@@ -192,19 +171,5 @@ public final class WaitCalls {
     long began = ClockCalls.nanoTime();
     within(nanos, condition, condition::await);
     return nanos - (ClockCalls.nanoTime() - began);
-  }
-
-  public static boolean tryLock(Lock lock, long time, TimeUnit unit) throws InterruptedException {
-    return within(unit.toNanos(time), lock, lock::lockInterruptibly);
-  }
-
-  public static boolean tryAcquire(Semaphore permits, long time, TimeUnit unit)
-      throws InterruptedException {
-    return tryAcquire(permits, 1, time, unit);
-  }
-
-  public static boolean tryAcquire(Semaphore permits, int count, long time, TimeUnit unit)
-      throws InterruptedException {
-    return within(unit.toNanos(time), permits, () -> permits.acquire(count));
   }
 }

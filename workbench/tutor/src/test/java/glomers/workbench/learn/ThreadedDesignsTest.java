@@ -134,6 +134,7 @@ class ThreadedDesignsTest {
           """
           CompletableFuture.completedFuture(1).join();                 | true
           node.log(System.nanoTime() + UUID.randomUUID().toString());  | true
+          new ReentrantLock().tryLock(1, SECONDS);                     | true
           new Thread();                                                | false
           """)
   void only_threads_and_sleeps_cost_the_search_for_interleavings(String code, boolean isFound)
