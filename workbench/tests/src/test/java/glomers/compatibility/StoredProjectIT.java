@@ -46,12 +46,15 @@ class StoredProjectIT {
   void after_an_update_maven_passes_a_solution_and_the_script_starts_it(String name)
       throws Exception {
     Path project = directory.resolve(name);
-    glomers(
-        "new", "3b", "solved", "--from", NeedsThreads.Jvm.simulatesThreads() ? "3c-threads" : "3b");
+    glomers("new", "3b", "solved", "--from", "3b");
     Path source = Path.of("src/main/java/broadcast/BroadcastNode.java");
     Files.createDirectories(project.resolve(source).getParent());
+    String reply = "node.reply(request, new TopologyOk())";
+    String solution = Files.readString(directory.resolve("solved").resolve(source));
+    assertThat(solution).contains(reply);
+    String withThread = solution.replace(reply, "new Thread(() -> " + reply + ").start()");
     Files.writeString(
-        project.resolve(source), Files.readString(directory.resolve("solved").resolve(source)));
+        project.resolve(source), NeedsThreads.Jvm.simulatesThreads() ? withThread : solution);
 
     assertThat(glomers("new", "--update", name)).doesNotContain("kept");
 

@@ -1,7 +1,6 @@
 package glomers.workbench.concurrent;
 
 import glomers.common.node.Environment;
-import glomers.common.protocol.Message;
 import glomers.workbench.finding.Located;
 import glomers.workbench.guard.CarrierLocal;
 import glomers.workbench.guard.ProgramFrames;
@@ -11,10 +10,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -49,13 +46,13 @@ public final class NodeThreads {
   int created; // counts the threads
 
   private final ThreadUse use;
-  private final Map<Object, OwnThread> own = new LinkedHashMap<>();
+  private final OwnThreads own = new OwnThreads(this);
   private final Set<SimulatedThread> alive = new LinkedHashSet<>();
   // Guarded by itself, because a lock that simulations share may wake a thread from outside.
   private final List<SimulatedThread> ready = new ArrayList<>();
   private SimulatedThread running; // null between turns
   private Throwable failure; // what ends the current event; usually null
-  private Optional<Located> longWait = Optional.empty();
+
   private int started;
   private boolean isStopped;
 
@@ -104,42 +101,12 @@ public final class NodeThreads {
       event.run();
       return;
     }
-    rememberLongWait();
-    enqueue(cause, event);
-    for (OwnThread free = nextFree(); free != null && !isStopped; free = nextFree()) {
-      free.backlog.poll().run();
+    own.noteLongWait();
+    own.submit(cause, event);
+    boolean hasRun = true;
+    while (hasRun && !isStopped) {
+      hasRun = own.runQueued();
     }
-  }
-
-  private void enqueue(Object cause, Runnable event) {
-    OwnThread main = own.get(START);
-    OwnThread thread = own.get(nameFor(cause));
-    if (main != null && main.isBusy() && cause instanceof Message) {
-      main.backlog.add(() -> enqueue(cause, event));
-    } else if (thread != null && (thread.isBusy() || !thread.backlog.isEmpty())) {
-      thread.backlog.add(event);
-    } else {
-      event.run();
-    }
-  }
-
-  private OwnThread nextFree() {
-    for (OwnThread thread : own.values()) {
-      if (!thread.isBusy() && !thread.backlog.isEmpty()) {
-        return thread;
-      }
-    }
-    return null;
-  }
-
-  /** Returns the name of the own thread that an event needs; null if it needs none. */
-  private Object nameFor(Object cause) {
-    return switch (cause) {
-      case Message message -> host.handlerOf(message.src());
-      case Alarm _ -> null;
-      case Runnable _ -> "timers";
-      default -> START;
-    };
   }
 
   /** Runs the code of an event, and then all threads that can continue. */
@@ -154,8 +121,7 @@ public final class NodeThreads {
       if (use == ThreadUse.CLOCKS || cause instanceof Alarm) {
         code.run();
       } else {
-        own.computeIfAbsent(nameFor(cause), name -> new OwnThread(this, name.toString()))
-            .begin(cause, code);
+        own.begin(cause, code);
       }
       runTurns();
     } finally {
@@ -265,7 +231,9 @@ public final class NodeThreads {
    * blocks, and the garbage collector frees them.
    */
   public void stop() {
-    rememberLongWait();
+    if (!isStopped) {
+      own.noteLongWait();
+    }
     isStopped = true;
     if (running != null) {
       guard.endCall();
@@ -274,19 +242,13 @@ public final class NodeThreads {
 
   /** Describes the first task that has held up one of the node's own threads for long. */
   public Optional<Located> longWait() {
-    rememberLongWait();
-    return longWait;
-  }
-
-  private void rememberLongWait() {
-    for (OwnThread thread : own.values()) {
-      if (longWait.isEmpty() && !isStopped) {
-        longWait = thread.longWait();
-      }
+    if (!isStopped) {
+      own.noteLongWait();
     }
+    return own.longWait();
   }
 
-  /** Says where the program's own threads wait; empty if none does. */
+  /** Says where the threads that the program has started wait; empty if none does. */
   public Optional<Located> programWaits() {
     Object[] sentences =
         alive.stream()
@@ -300,6 +262,6 @@ public final class NodeThreads {
 
   /** Lets the pauses of a node not count as waits of its tasks. */
   public void resumed() {
-    own.values().forEach(OwnThread::restartClock);
+    own.restartClocks();
   }
 }

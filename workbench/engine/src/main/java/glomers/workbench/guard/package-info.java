@@ -1,6 +1,6 @@
 /**
  * Runs a program's code in this process, and protects the process from the program's endless loops,
- * errors, threads and console output. It is not a sandbox for malicious code.
+ * errors, real threads and console output. It is not a sandbox for malicious code.
  *
  * <p>Start at {@link glomers.workbench.guard.ProgramGuard}, which makes each call into the program.
  * Its {@code CallWatchdog} runs the simulation on a separate thread, and abandons that thread if

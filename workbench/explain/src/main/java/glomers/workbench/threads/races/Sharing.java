@@ -9,6 +9,6 @@ public enum Sharing {
   CLIENTS,
   /** Handlers of other nodes' messages, or callbacks for their replies. */
   PEERS,
-  /** Tasks that run when a timer fires, and the program's own threads. */
+  /** Tasks that run when a timer fires, and the threads that the program starts. */
   TIMERS
 }
