@@ -390,10 +390,12 @@ final class SimulatedNode implements NodeThreads.Host, Network.Endpoint, Guarded
   private void call(Runnable code, Supplier<String> words) {
     firing = null;
     outputs.callBegins();
-    if (guard.call(this, words, code).orElse(null) instanceof Finding problem) {
-      threads.stop();
-      listener.add(problem);
-    }
+    guard
+        .call(this, words, code)
+        .ifPresent(problem -> {
+          threads.stop();
+          listener.add(problem);
+        });
   }
 
   /** A timer. If its node is paused when it is due, it fires when the node resumes. */

@@ -7,7 +7,6 @@ import glomers.workbench.concurrent.DirectClasses;
 import glomers.workbench.concurrent.NodeThreads;
 import glomers.workbench.concurrent.ThreadUse;
 import glomers.workbench.finding.FindingKind;
-import glomers.workbench.finding.Located;
 import glomers.workbench.guard.ProgramFrames;
 import glomers.workbench.guard.ProgramGuard;
 import java.util.List;
@@ -90,9 +89,11 @@ public final class TrialStart {
     private void start(Node node) {
       try {
         NodeProgram made = program.get();
-        if (!(program instanceof ThreadUse.Declared)
-            && DirectClasses.refusal(made).orElse(null) instanceof Located why) {
-          throw guard.refuse(why);
+        if (!(program instanceof ThreadUse.Declared)) {
+          DirectClasses.refusal(made)
+              .ifPresent(why -> {
+                throw guard.refuse(why);
+              });
         }
         made.start(node, args);
       } catch (RuntimeException e) {

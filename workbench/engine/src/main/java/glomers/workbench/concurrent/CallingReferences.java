@@ -61,10 +61,8 @@ public final class CallingReferences {
       line = number.line();
     }
     if (element instanceof InvokeDynamicInstruction call
-        && JdkCall.targetOf(call).orElse(null) instanceof DirectMethodHandleDesc target
-        && JdkCall.of(target, program::get)
-            .filter(it -> it.mayWait() || Replacements.useOf(it).isPresent())
-            .isPresent()) {
+        && JdkCall.targetOf(call).filter(this::needsLambda).isPresent()) {
+      DirectMethodHandleDesc target = JdkCall.targetOf(call).orElseThrow();
       MethodTypeDesc bound = call.typeSymbol();
       MethodTypeDesc type = target.invocationType();
       type =
@@ -77,6 +75,12 @@ public final class CallingReferences {
     } else {
       code.with(element);
     }
+  }
+
+  private boolean needsLambda(DirectMethodHandleDesc target) {
+    return JdkCall.of(target, program::get)
+        .filter(it -> it.mayWait() || Replacements.useOf(it).isPresent())
+        .isPresent();
   }
 
   /** Adds the method that javac would generate for {@code it -> it.target()} in {@code method}. */

@@ -126,19 +126,20 @@ public final class ConcurrentCode {
   private static void rewriteCall(CodeBuilder code, InvokeInstruction original, JdkCall call) {
     MethodTypeDesc type = original.typeSymbol();
     JdkCall whole = call;
-    if (Replacements.omittedArgument(call).orElse(null) instanceof Method supplier) {
+    Method supplier = Replacements.omittedArgument(call).orElse(null);
+    if (supplier != null) {
       invoke(code, supplier);
       whole = call.plus(supplier.getReturnType());
       type = type.insertParameterTypes(type.parameterCount(), descOf(supplier).returnType());
     }
+    Optional<Method> replacement = Replacements.method(whole);
     ClassDesc owner = original.owner().asSymbol();
     // The replaced methods of these two are final. For others, super would call the override again.
     boolean isFinal = call.owner() == Object.class || call.owner() == Thread.class;
-    if (original.opcode() == Opcode.INVOKESPECIAL
-        && !(isFinal && Replacements.method(whole).isPresent())) {
+    if (original.opcode() == Opcode.INVOKESPECIAL && !(isFinal && replacement.isPresent())) {
       code.invokespecial(standIn(owner), call.name(), type, original.isInterface());
-    } else if (Replacements.method(whole).orElse(null) instanceof Method replacement) {
-      invoke(code, replacement);
+    } else if (replacement.isPresent()) {
+      invoke(code, replacement.get());
       if (!type.returnType().isPrimitive()) {
         code.checkcast(type.returnType());
       }

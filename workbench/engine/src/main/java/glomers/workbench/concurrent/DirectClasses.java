@@ -95,7 +95,8 @@ public final class DirectClasses {
     int line = 0;
     for (CodeElement element : method.code().map(CodeModel::elementList).orElse(List.of())) {
       line = element instanceof LineNumber number ? number.line() : line;
-      if (JdkCall.targetOf(element).orElse(null) instanceof DirectMethodHandleDesc target) {
+      DirectMethodHandleDesc target = JdkCall.targetOf(element).orElse(null);
+      if (target != null) {
         String owner = ClassFiles.binaryName(target.owner());
         if (JdkCall.of(target, this::model).filter(RefusedCalls::needsRewriting).isPresent()) {
           return Optional.of(

@@ -40,7 +40,7 @@ public record JdkCall(Class<?> owner, String name, List<String> parameters, bool
    */
   static Optional<JdkCall> of(DirectMethodHandleDesc target, Function<String, ClassModel> program) {
     String owner = ClassFiles.binaryName(target.owner());
-    while (program.apply(owner) instanceof ClassModel model) {
+    for (ClassModel model = program.apply(owner); model != null; model = program.apply(owner)) {
       if (model.methods().stream().anyMatch(method -> is(method, target))) {
         return Optional.empty();
       }

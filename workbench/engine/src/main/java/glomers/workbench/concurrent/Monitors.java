@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Monitors {
   private final NodeThreads node;
-  private final Map<Object, Monitor> inUse = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Monitor> inUse = new IdentityHashMap<>();
   private final Map<Lock, SimulatedThread> holders = new WeakHashMap<>();
 
   private static final class Monitor {
@@ -94,7 +94,8 @@ final class Monitors {
   }
 
   boolean holds(SimulatedThread thread, Object object) {
-    return inUse.get(object) instanceof Monitor monitor && monitor.holder == thread;
+    Monitor monitor = inUse.get(object);
+    return monitor != null && monitor.holder == thread;
   }
 
   private Monitor held(SimulatedThread thread, Object object) {

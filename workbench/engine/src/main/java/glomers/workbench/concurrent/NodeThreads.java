@@ -190,10 +190,11 @@ public final class NodeThreads {
 
   /** Whether a thread has waited for a reply indirectly, as with {@code allOf} or a latch. */
   private boolean isWokenByRpc(SimulatedThread thread) {
+    Object blocker = LockSupport.getBlocker(thread.thread);
     return running != null
         && running.own != null
         && running.own.completesRpc()
-        && LockSupport.getBlocker(thread.thread) instanceof Object blocker
+        && blocker != null
         && blocker.getClass().getName().matches(".*(CompletableFuture|CountDownLatch).*");
   }
 

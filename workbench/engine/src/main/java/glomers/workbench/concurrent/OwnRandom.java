@@ -23,7 +23,7 @@ public final class OwnRandom extends Random {
 
   /** The superclass would keep a number for the next call, which may be that of another run. */
   @Override
-  public double nextGaussian() {
+  public synchronized double nextGaussian() {
     return NodeThreads.current().random.nextGaussian();
   }
 }

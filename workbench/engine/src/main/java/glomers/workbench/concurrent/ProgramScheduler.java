@@ -160,7 +160,7 @@ public class ProgramScheduler extends ScheduledThreadPoolExecutor {
       if (period == 0) {
         super.run();
       } else if (!isShutdown && runAndReset() && !isShutdown) {
-        begin(isRate ? period + getDelay(TimeUnit.NANOSECONDS) : period);
+        var _ = begin(isRate ? period + getDelay(TimeUnit.NANOSECONDS) : period);
       }
     }
 

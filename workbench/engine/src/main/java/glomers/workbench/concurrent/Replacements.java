@@ -97,7 +97,8 @@ final class Replacements {
   }
 
   private static Stream<Class<?>> owners(Method method) {
-    return method.getAnnotation(Static.class) instanceof Static replaced
+    Static replaced = method.getAnnotation(Static.class);
+    return replaced != null
         ? Arrays.stream(replaced.value())
         : Arrays.stream(method.getParameterTypes()).limit(1);
   }

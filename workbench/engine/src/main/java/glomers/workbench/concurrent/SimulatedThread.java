@@ -56,6 +56,7 @@ public final class SimulatedThread implements ProgramGuard.Carried {
     }
   }
 
+  @SuppressWarnings("DoNotCall") // the face is never started, so its code runs on this thread
   private void runCode() {
     try {
       face.run();

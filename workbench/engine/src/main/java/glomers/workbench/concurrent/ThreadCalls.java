@@ -121,7 +121,7 @@ public final class ThreadCalls {
   private static CompletableFuture<?> expire(
       CompletableFuture<?> future, long nanos, Runnable action) {
     Environment.Timer alarm = later(nanos, Alarm.Kind.TIMEOUT, action);
-    future.whenComplete((_, _) -> alarm.cancel());
+    var _ = future.whenComplete((_, _) -> alarm.cancel());
     return future;
   }
 

@@ -82,6 +82,7 @@ public final class WaitCalls {
   }
 
   @Static(Thread.class)
+  @SuppressWarnings("NamedLikeContextualKeyword") // it must have the name of the JDK's method
   public static void yield() {
     SimulatedThread thread = NodeThreads.current().running();
     int yields = thread.yields + 1;

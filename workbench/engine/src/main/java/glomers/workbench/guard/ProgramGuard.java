@@ -244,7 +244,8 @@ public final class ProgramGuard {
 
   /** Ends the initializers that run {@linkplain #onTrial on trial}, if any do. */
   public static void endTrial() {
-    if (CURRENT.get() instanceof ProgramGuard guard && guard.isTrial()) {
+    ProgramGuard guard = CURRENT.get();
+    if (guard != null && guard.isTrial()) {
       throw guard.refuse(Located.EMPTY);
     }
   }

@@ -25,6 +25,8 @@ public final class Snippets {
 
   private static LoadedProgram load(Path directory, String atTopology, String code, String members)
       throws Exception {
+    String oneLine = code.replace('\n', ' ');
+    String inBroadcast = atTopology.isEmpty() ? "run();" : "";
     String source =
         """
         import module java.base; import glomers.common.node.*; import glomers.common.protocol.Body.*;
@@ -48,9 +50,8 @@ public final class Snippets {
             node.on(Broadcast.class, r -> { values.add(r.body().message()); %s node.reply(r, new BroadcastOk()); });
           }
         }
-        """;
-    String oneLine = code.replace('\n', ' ');
-    String inBroadcast = atTopology.isEmpty() ? "run();" : "";
-    return Source.load(directory, source.formatted(members, oneLine, atTopology, inBroadcast));
+        """
+            .formatted(members, oneLine, atTopology, inBroadcast);
+    return Source.load(directory, source);
   }
 }

@@ -121,8 +121,10 @@ public final class Climb {
     } catch (UncheckedIOException e) { // not the program's
       throw new IOException(e.getMessage(), e);
     } catch (IllegalStateException | CompletionException | OutOfMemoryError e) {
-      if (UndecidedException.in(e).orElse(null) instanceof String why) {
-        return new StepReport(step, new StepResult.Undecided(why, /* needsProcesses= */ true), 0);
+      Optional<String> why = UndecidedException.in(e);
+      if (why.isPresent()) {
+        return new StepReport(
+            step, new StepResult.Undecided(why.get(), /* needsProcesses= */ true), 0);
       }
       if (e instanceof IllegalStateException && Thread.interrupted()) {
         throw new InterruptedException("the steps were given up");

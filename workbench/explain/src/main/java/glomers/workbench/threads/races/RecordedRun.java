@@ -17,7 +17,6 @@ import glomers.workbench.scenario.RandomStreams;
 import glomers.workbench.threads.HappensBefore;
 import glomers.workbench.threads.VectorClock;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +64,7 @@ final class RecordedRun implements SmallCluster.Surroundings {
   private final EventLoop loop;
   private final Map<List<String>, LogicalThread> threadsByNodeAndSender = new HashMap<>();
   private final Map<String, VectorClock> clientClocks = new HashMap<>();
-  private final Map<SimulatedThread, LogicalThread> logical = new IdentityHashMap<>();
+  private final Map<SimulatedThread, LogicalThread> logical = new HashMap<>();
   private Optional<String> problem = Optional.empty();
   Optional<Located> thrown = Optional.empty(); // see Races.Report
 
