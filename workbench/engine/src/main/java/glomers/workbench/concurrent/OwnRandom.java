@@ -3,7 +3,7 @@ package glomers.workbench.concurrent;
 import java.util.Random;
 
 /**
- * Stands in for {@link ThreadLocalRandom}, and draws the numbers of the running node. That class is
+ * Stands in for {@code ThreadLocalRandom}, and draws the numbers of the running node. That class is
  * final, so {@link ConcurrentCode} replaces its name, and the two names must have the same length.
  */
 public final class OwnRandom extends Random {
