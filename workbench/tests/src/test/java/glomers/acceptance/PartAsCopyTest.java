@@ -45,7 +45,7 @@ class PartAsCopyTest {
 
   @Tag("slow")
   @Test
-  void a_part_that_starts_a_thread_is_not_simulated() throws Exception {
+  void a_part_with_a_parallel_stream_is_not_simulated() throws Exception {
     edit("this.node = node;", "this.node = node; args.parallelStream();");
     CommandRun run = run("simulate", "3b", "--seed", "1");
     assertThat(run.output()).contains("parallelStream").doesNotContain("Everything looks good");

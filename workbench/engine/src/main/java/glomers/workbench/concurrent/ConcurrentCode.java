@@ -75,7 +75,7 @@ public final class ConcurrentCode {
   }
 
   private static String internalName(Class<?> type) {
-    return type.getName().replace('.', '/');
+    return ClassFiles.internalName(ClassFiles.desc(type));
   }
 
   private ThreadUse useOf(CodeElement element) {

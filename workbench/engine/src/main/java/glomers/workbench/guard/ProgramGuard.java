@@ -382,7 +382,7 @@ public final class ProgramGuard {
             place,
             simulated.isPresent()
                 ? ". Virtual time stands still while code runs, so the test can't continue. Look"
-                    + " for a loop that neither ends, sleeps nor waits. Only test and learn --real can run a loop that spins"
+                    + " for a loop that neither ends, sleeps nor waits. To run a loop that spins, use test or learn --real"
                 : ". All nodes of a simulation share one thread, so the test can't continue. Look"
                     + " for an infinite loop or a blocking call");
     return new Finding(FindingKind.HANDLER_TIMEOUT, Optional.of(node.id()), text);

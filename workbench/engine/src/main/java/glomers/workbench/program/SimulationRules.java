@@ -104,7 +104,7 @@ final class SimulationRules extends TreePathScanner<Void, Void> {
     }
     long line = unit.getLineMap().getLineNumber(position);
     long column = unit.getLineMap().getColumnNumber(position);
-    if (reported.add(line + " " + message)) { // once for new Thread(…).start()
+    if (reported.add(line + " " + message)) { // once for a chain of such calls
       problems.add(SourceProblem.at(source, line, column, call + " " + message));
     }
   }
