@@ -66,7 +66,7 @@ class CostsAgreeTest {
   void our_solutions_keep_all_their_seeds(String program) throws Exception {
     assertThat(run("learn " + program + " --once").output())
         .contains("All steps pass")
-        .doesNotContain("ran only");
+        .doesNotContain("to save time");
   }
 
   @ParameterizedTest
@@ -84,7 +84,7 @@ class CostsAgreeTest {
     assertThat(run.status()).isOne();
     assertThat(run.output())
         .containsPattern(
-            "\nThe program mine fails challenge 3c with seed (\\d+)\\.\n.*\n.*simulate .* --seed \\1 -- ");
+            "\nThe program mine fails challenge 3c with seed (\\d+)\\. It has 10 valid runs out of 30\\.\n.*\n.*simulate .* --seed \\1 -- ");
     assertThat(run(command + " --seed 1 -- --relay origin").status()).isZero();
     assertThat(run(command + " --json -- --relay origin").status()).isZero();
   }

@@ -34,6 +34,24 @@ class GiveUpTest {
   }
 
   @Test
+  void a_save_during_the_search_ends_it(@TempDir Path directory) throws Exception {
+    String source =
+        Files.readString(Programs.HOME.resolve("docs/mistakes/3c-three-tries/BroadcastNode.java"));
+    Path file =
+        Files.writeString(
+            directory.resolve("BroadcastNode.java"), source.replace(" && tries < 3", ""));
+    try (PlayServer server = PlayPageTest.freeGame(directory.toString(), 3);
+        Browser page = Browser.open(server.address())) {
+      search(page, "% of the games");
+
+      Files.writeString(file, source);
+
+      page.waitUntil("return document.getElementById('stop') === null");
+      assertThat(page.one("#found").getText()).startsWith("The program has changed");
+    }
+  }
+
+  @Test
   void a_search_that_gives_up_says_that_first_and_then_why() throws Exception {
     try (PlayServer server = PlayPageTest.freeGame("docs/mistakes/3b-echo", 3);
         Browser page = Browser.open(server.address())) {

@@ -91,6 +91,35 @@ class LearnPageTest {
   }
 
   @Test
+  void a_result_looks_outdated_during_the_next_attempt_and_the_page_says_when_learn_stops()
+      throws Exception {
+    Path file = program.resolve("MultiNodeBroadcast.java");
+    climb(solution().replace(TO_PEERS, "node.sent(peer, "));
+    List<String> command = CommandRun.command(System.getProperty("java.class.path"), Programs.HOME);
+    command.addAll(List.of("learn", program.getFileName().toString(), "--real"));
+    Process learn = new ProcessBuilder(command).directory(directory.toFile()).start();
+    try (Browser page = Browser.open(program.resolve("target/learn/index.html"))) {
+      assertThat(learn.inputReader(UTF_8).lines().anyMatch(it -> it.contains("q quit"))).isTrue();
+      until(page, "Attempt 2.");
+      assertThat(page.count(".outdated")).isZero();
+
+      Files.writeString(file, solution()); // as processes, this attempt takes many seconds
+      until(page, "Attempt 3 is running. The result below is from attempt 2.");
+
+      assertThat(page.texts("#climb .badge")).containsExactly("Testing");
+      assertThat(page.count(".outdated #compiler")).isEqualTo(1);
+
+      learn.outputWriter(UTF_8).append("q\n").flush();
+      until(page, "\"glomers learn\" has stopped during attempt 3.");
+
+      assertThat(page.texts("#climb .badge")).containsExactly("Stopped");
+    } finally {
+      learn.destroy();
+      learn.waitFor();
+    }
+  }
+
+  @Test
   void a_mistake_beyond_the_challenge_is_on_the_page_with_its_command() throws Exception {
     climb(solution().replace("values.add(value)", "values.add((long) (int) value)"));
     try (Browser page = Browser.open(program.resolve("target/learn/index.html"))) {
@@ -148,10 +177,12 @@ class LearnPageTest {
 
   @Test
   void the_page_says_how_an_optional_step_goes_beyond_its_challenge() throws Exception {
-    String race =
-        solution()
-            .replace("copy = List.copyOf(values);\n    }", "}\n    copy = List.copyOf(values);");
-    climb(race);
+    climb(
+        Files.readString(Programs.HOME.resolve("docs/mistakes/3a-no-lock/BroadcastNode.java"))
+            .replace("public final class BroadcastNode", "public final class MultiNodeBroadcast")
+            .replace("BroadcastNode::", "MultiNodeBroadcast::"),
+        "--challenge",
+        "3a");
     try (Browser page = Browser.open(program.resolve("target/learn/index.html"))) {
       assertThat(page.texts("#page").get(0))
           .contains("no lock", "This step goes beyond challenge 3a");

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
@@ -87,20 +86,6 @@ class PlayPageTest {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "6, give n0;deliver n0-n2;drop n2-n0;drop n0-n1;crash n0;end, give n0;drop n0-n1;crash n0",
-    "8, give n2;give n0;deliver n2-n1;drop n2-n0;drop n0-n1;drop n0-n2;end, give n2;give n0;drop n2-n0;drop n0-n1;drop n0-n2"
-  })
-  void only_the_moves_that_decided_are_marked_and_the_page_says_so(
-      int puzzle, String moves, String deciding) {
-    try (Browser page = Browser.open(server.address() + "?puzzle=" + puzzle + "&moves=" + moves)) {
-      assertThat(page.texts("#own li.cause > p > code")).containsExactly(deciding.split(";", -1));
-      assertThat(page.one("#own .diagram .note").getText())
-          .startsWith("Amber marks the moves that decided");
-    }
-  }
-
   @Test
   void after_a_long_game_the_cause_is_on_the_first_screen_and_the_rest_in_folds() throws Exception {
     String moves =
@@ -109,9 +94,7 @@ class PlayPageTest {
             + "give n0;cut n0-n1;wait long;end";
     try (PlayServer free = freeGame("docs/mistakes/3c-three-tries", 3);
         Browser page = Browser.open(free.address() + "?moves=" + moves)) {
-      assertThat(page.one("#cause code").getText())
-          .endsWith("cut n0-n1; wait long")
-          .hasSizeLessThan(40);
+      assertThat(page.one("#tries").getText()).startsWith("3 messages to n1 contained 102");
       Rectangle cause = page.one("#cause").getRect();
       assertThat(cause.y + cause.height - page.one("#heading").getRect().y)
           .isLessThanOrEqualTo(720);

@@ -30,6 +30,8 @@ class PlayCommandTest {
           3b,--node-count,2,--moves,give n0; give n2                      | 0   | this game has only 2 nodes
           3b-topology,--topology,line,--moves,give n0; drop n0-n1; end    | 1   | n1 and n2 lack it
           3b-topology,--moves,give n0; drop n0-n1; end                    | 1   | but n1 lacks it
+          3b,--shrink                                                     | 254 | --shrink needs --moves
+          3b,--shrink,--moves,give n0; drop n0-n1; end                    | 1   | no move to leave out
           3b,--node-count,4                                               | 254 | --node-count must be from 1 to 3
           --topology,line                                                 | 254 | a puzzle has its own cluster
           --puzzle,9                                                      | 254 | --puzzle must be from 1 to 8
@@ -63,7 +65,8 @@ class PlayCommandTest {
   @ParameterizedTest
   @CsvSource({
     "3c-three-tries, 3c, give n0; cut n0-n1; wait long; end, the line with the mistake",
-    "3c-three-tries, 3c, give n0; crash n2; cut n0-n1; wait long; end, win without a crash",
+    "3c-three-tries, 3c, give n0; crash n2; cut n0-n1; wait long; end, also win without a crash. To look for the line",
+    "3c-three-tries, 3c, give n0; deliver all; crash n2; end, try to win without a crash",
     "3c-three-tries, 3b, give n0; cut n0-n1; wait long; end, (BroadcastNode.java:",
     "3b-forgets-to-store, 3b, give n0; end, the line with the mistake",
     "3b-forgets-to-store, 3a, give n0; end, changes no field"
@@ -79,6 +82,46 @@ class PlayCommandTest {
             .formatted(challenge));
     CommandRun run = CommandRun.of(directory, "play", ".", "--moves", moves);
     assertThat(run.output().lines()).last().asString().contains(lastLine);
+  }
+
+  @Test
+  void a_shorter_win_follows_the_verdict_as_a_game_of_its_own() throws Exception {
+    String program = "docs/mistakes/3c-three-tries";
+    String moves = "give n1; deliver all; give n0; cut n0-n2; wait long; wait long; crash n1; end";
+
+    CommandRun run = CommandRun.of(Programs.HOME, "play", program, "--moves", moves, "--shrink");
+
+    String[] games = run.output().split("A shorter game also wins: |(?<=; end)\n\n", -1);
+    assertThat(games[0]).contains("You win.", "102").doesNotContain("The events that concern");
+    assertThat(games[1]).isEqualTo("give n0; cut n0-n2; wait long; end");
+    assertThat(games[2])
+        .isEqualTo(CommandRun.of(Programs.HOME, "play", program, "--moves", games[1]).output());
+    assertThat(run.status()).isEqualTo(1);
+  }
+
+  @Test
+  void a_printed_puzzle_ends_with_its_lesson_and_the_next_puzzle() throws Exception {
+    CommandRun run = CommandRun.of(Programs.HOME, "play", "--moves", "give n0; drop n0-n1; end");
+
+    assertThat(run.output())
+        .containsSubsequence("You win.", "nobody is told", "The cure", "play --puzzle 2")
+        .doesNotContain("The events that concern");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5, give n0; give n0; wait; deliver all; end, ''",
+    "5, give n0; end, ''",
+    "8, give n0; give n1; drop n1-n2; deliver all; end, n2 got 102",
+    "4, give n0; give n1; drop n1-n2; deliver all; wait; deliver all; end, n2 got 102"
+  })
+  void a_lost_game_has_a_reason_only_for_a_value_that_was_attacked(
+      String puzzle, String moves, String reason) throws Exception {
+    String output =
+        CommandRun.of(Programs.HOME, "play", "--puzzle", puzzle, "--moves", moves).output();
+
+    String reasons = output.replaceFirst("(?s).*You have not won.\n(.*)In the end.*", "$1");
+    assertThat(reasons.replaceAll(" from .*\n", "")).isEqualTo(reason);
   }
 
   @Test

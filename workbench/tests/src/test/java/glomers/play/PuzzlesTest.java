@@ -82,7 +82,7 @@ class PuzzlesTest {
           3 | give n0; deliver all; end              | 0 | No timer sent anything, so no node got a retry.
           4 | give n0; deliver all; drop n1-n0; end  | 0 | Your attacks came too late, or hit messages that no node needed.
           8 | give n0; give n1; drop n0-n1; drop n0-n2; drop n1-n0; drop n1-n2; end | 1 | this puzzle allows no further drop
-          6 | give n0; deliver n0-n2; drop n2-n0; drop n0-n1; crash n0; end | 1 | The moves that decided it: give n0; drop n0-n1; crash n0
+          6 | give n0; deliver n0-n2; drop n2-n0; drop n0-n1; crash n0; end | 1 | The shortest win has 3 moves
           7 | give n0; deliver all; crash n0; end    | 0 | this puzzle does not let the origin of a value crash
           """)
   void a_puzzle_has_only_its_own_moves_and_its_own_goal(

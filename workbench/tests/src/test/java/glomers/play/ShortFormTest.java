@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The few events with which the terminal explains a win. */
@@ -62,13 +63,79 @@ class ShortFormTest {
   }
 
   @Test
-  void of_two_losses_the_events_explain_the_one_that_the_deciding_moves_caused() throws Exception {
+  void of_two_losses_the_events_explain_that_of_a_node_that_never_crashed() throws Exception {
     String moves =
         "give n0; give n1; deliver n1-n2; deliver n1-n0; deliver n0-n1; cut n0-n2; wait long; crash n1; end";
 
     assertThat(shortForm(threeTries(), moves))
         .startsWith("101 and n2:")
         .contains("false: tries < 3");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"give n0; cut n0-n1; wait; wait; end", "give n0; wait; wait; cut n0-n1; end"})
+  void every_try_and_every_loss_is_counted(String moves) throws Exception {
+    write(threeTries());
+    assertThat(CommandRun.of(directory, "play", "mine", "--moves", moves).output())
+        .contains("3 messages to n1 contained 101, and the network lost all of them.");
+  }
+
+  @Test
+  void tries_are_counted_even_if_a_move_has_too_many_events_to_examine() throws Exception {
+    write(
+        threeTries()
+            .replace("tries < 3", "tries < 30_000")
+            .replace("ofMillis(500)", "ofMillis(1)"));
+    assertThat(
+            CommandRun.of(
+                    directory, "play", "mine", "--moves", "cut n0-n1; give n0; wait long; end")
+                .output())
+        .contains("30000 messages to n1 contained 101, and the network lost all of them.");
+  }
+
+  @Test
+  void of_two_losses_on_a_crashed_node_the_events_explain_the_one_that_the_crash_did_not_cause()
+      throws Exception {
+    String moves =
+        "give n0; deliver all; deliver all; crash n1; give n0; cut n0-n1; wait long; end";
+
+    assertThat(shortForm(threeTries(), moves))
+        .startsWith("102 and n1:")
+        .contains("false: tries < 3");
+  }
+
+  @Test
+  void a_lost_message_without_a_value_is_listed_and_counts_as_an_attack() throws Exception {
+    String pulls =
+        threeTries()
+            .replace(
+                "private Node node;",
+                "private Node node; record Pull() implements glomers.common.protocol.Body {}")
+            .replace("node.peers().forEach(peer -> send(peer, value, 0));", "")
+            .replace(
+                "this.node = node;",
+                """
+                this.node = node;
+                node.on(Pull.class, it -> values.forEach(value -> send(it.src(), value, 0)));
+                node.runLater(Duration.ofSeconds(1), () -> node.peers().forEach(peer -> node.send(peer, new Pull())));
+                """);
+
+    assertThat(shortForm(pulls, "give n0; wait; drop n1-n0; drop n1-n2; end"))
+        .contains("You drop pull from n1 to n0");
+
+    Files.writeString(
+        directory.resolve("mine/BroadcastNode.java"),
+        pulls.replace("runLater(Duration.ofSeconds(1)", "every(Duration.ofSeconds(1)"));
+    assertThat(
+            CommandRun.of(
+                    directory,
+                    "play",
+                    "mine",
+                    "--moves",
+                    "give n0; wait; drop n1-n0; drop n1-n2; end")
+                .output())
+        .contains("n1 got 101 from")
+        .doesNotContain("came too late");
   }
 
   @Test

@@ -148,7 +148,7 @@ public record Analysis(Path file, boolean strict, Output output, Optional<Scenar
       throws IOException {
     directory.writeResults(results);
     Opening opening = Opening.of(judgement(run), run.explanations());
-    opening = luck(run).map(it -> new Row("Maelstrom", it)).map(opening::and).orElse(opening);
+    opening = run.objection().isPresent() ? opening.disputed() : opening;
     if (run.recording().isPresent()) {
       Recording recording = run.recording().get();
       // The title follows the verdict, and a strict verdict is not Maelstrom's.

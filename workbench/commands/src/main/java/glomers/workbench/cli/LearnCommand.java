@@ -142,6 +142,7 @@ final class LearnCommand implements NodeCommand {
           "List the steps and exit. With PROGRAM or --challenge, list only that challenge's steps.")
   private boolean steps;
 
+  private Optional<PrintedClimb> latest = Optional.empty();
   private StoreDirectory store; // once it is known
   private Optional<String> leftBehind = Optional.empty(); // what the key n did not copy
 
@@ -190,6 +191,7 @@ final class LearnCommand implements NodeCommand {
     } catch (IOException e) {
       throw new UserException(e);
     } finally {
+      latest.ifPresent(PrintedClimb::endPage);
       running.over();
     }
   }
@@ -247,6 +249,7 @@ final class LearnCommand implements NodeCommand {
     if (open) {
       WebBrowser.open(climb.beginPage());
     }
+    latest = Optional.of(climb);
     return climb;
   }
 

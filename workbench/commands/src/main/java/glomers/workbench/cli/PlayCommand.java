@@ -57,6 +57,9 @@ final class PlayCommand implements NodeCommand {
           "Print the game with these moves, separated by semicolons. With --open, serve it instead.")
   private Optional<String> moves = Optional.empty();
 
+  @Option(names = "--shrink", description = "After a printed win, print a shorter one.")
+  private boolean shrink;
+
   @Option(
       names = "--node-count",
       paramLabel = "N",
@@ -85,8 +88,8 @@ final class PlayCommand implements NodeCommand {
       return 0;
     }
     return own.isPresent()
-        ? GameText.print(own.get(), parsed.get())
-        : GameText.print(Puzzle.ALL.get(puzzle.orElse(1) - 1), parsed.get());
+        ? GameText.print(own.get(), parsed.get(), shrink)
+        : GameText.print(Puzzle.ALL.get(puzzle.orElse(1) - 1), parsed.get(), shrink);
   }
 
   private void check() {
@@ -101,6 +104,9 @@ final class PlayCommand implements NodeCommand {
     } else if (word.isEmpty() && (nodes.isPresent() || topology != null)) {
       throw new UsageException(
           "--node-count and --topology are for PROGRAM, and a puzzle has its own cluster");
+    } else if (shrink && (moves.isEmpty() || open)) {
+      throw new UsageException(
+          "--shrink needs --moves without --open. The page has a button instead");
     }
   }
 

@@ -3,6 +3,7 @@ package glomers.workbench.compare;
 import glomers.workbench.compare.ComparisonRuns.Entry;
 import glomers.workbench.page.HtmlPage;
 import glomers.workbench.program.OurProgram;
+import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.report.Judgement;
 import glomers.workbench.report.Results;
 import glomers.workbench.report.ScenarioText;
@@ -75,6 +76,11 @@ final class ComparisonPage {
       map.put("isOurs", program.isOurs());
       map.put("notWrittenFor", program.notWrittenFor());
       map.put("before", lineup.reference(program).map(columns::indexOf).orElse(-1));
+      if (!program.isOurs() && program.system().inProcess().isPresent()) {
+        List<String> flags =
+            lineup.compared().map(it -> List.of("--challenge", it.id())).orElse(List.of());
+        map.put("learn", RepeatCommand.ofClimb(program.system(), flags));
+      }
       Optional<ProgramSource> source = sources.get(columns.indexOf(program));
       if (source.isPresent()) {
         map.put("file", source.get().name());

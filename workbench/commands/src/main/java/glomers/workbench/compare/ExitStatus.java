@@ -88,9 +88,15 @@ record ExitStatus(Verdict verdict, Verdict targets, String text) {
             ? text(about, counted) + notValid(failed.map(ProgramSweep::name))
             : text(about, rows, !counted.isEmpty());
     if (!grid.troubled().isEmpty()) {
+      List<String> named = grid.troubled().stream().map(ProgramSweep::name).toList();
+      boolean saysMore =
+          rows.stream()
+              .filter(it -> it.outcome().verdict() != Verdict.VALID)
+              .anyMatch(
+                  it -> !it.settings().equals(grid.swept().get()) || !named.contains(it.name()));
       return grid.troubled().stream()
           .map(it -> trouble(it, grid.swept().get()))
-          .collect(Collectors.joining(". ", ofRows == Verdict.VALID ? "" : text + ". ", "."));
+          .collect(Collectors.joining(". ", saysMore ? text + ". " : "", "."));
     }
     return grid.lineup().named().isEmpty() && !isOneScenario && ofRows == Verdict.VALID
         ? "Each program passes the challenge that it is written for."
@@ -98,10 +104,16 @@ record ExitStatus(Verdict verdict, Verdict targets, String text) {
   }
 
   private static String trouble(ProgramSweep program, String challenge) {
+    long runs = program.summary().runs();
+    String valid =
+        ". It has "
+            + Phrases.count(runs - program.summary().failures(), "valid run")
+            + " out of "
+            + runs;
     String what =
         program
             .first(Verdict.INVALID)
-            .map(it -> "fails challenge " + challenge + " with seed " + it.seed())
+            .map(it -> "fails challenge " + challenge + " with seed " + it.seed() + valid)
             .orElse("has no verdict in challenge " + challenge + ", because the memory ran out");
     return "The program " + program.name() + " " + what;
   }

@@ -7,23 +7,33 @@ import glomers.workbench.game.Move;
 import glomers.workbench.game.Position;
 import glomers.workbench.game.Position.Result;
 import glomers.workbench.game.Rules;
+import glomers.workbench.game.ShorterWin;
+import glomers.workbench.guard.StandardStreams;
 import glomers.workbench.text.Lines;
-import java.util.ArrayList;
+import java.io.PrintStream;
 import java.util.List;
+import java.util.Optional;
 
-/** Plays one list of moves, and prints the game for a terminal. */
+/** Plays one list of moves, and prints the game for a terminal. Not thread-safe. */
 public final class GameText {
   private static final int MAX_IN_FLIGHT = 40;
 
+  private final PrintStream out = StandardStreams.stdout();
+  private int printed; // how many of the game's rows
+
   private GameText() {}
 
-  /** Prints a puzzle's game, and returns the exit status. */
-  public static int print(Puzzle puzzle, List<Move> moves) throws UserException {
+  /**
+   * Prints a puzzle's game, and returns the exit status.
+   *
+   * @param shrinks whether a win is followed by a shorter one
+   */
+  public static int print(Puzzle puzzle, List<Move> moves, boolean shrinks) throws UserException {
     int number = Puzzle.ALL.indexOf(puzzle) + 1;
     say("Puzzle %s: %s (%s)".formatted(number, puzzle.title(), puzzle.program()));
     say("Goal: " + puzzle.goal() + "\n");
-    Position position = print(Opponent.ours().get(puzzle.program()), puzzle.rules(), moves);
-    puzzle.remark(position).map("\n"::concat).ifPresent(GameText::say);
+    Position position =
+        play(Opponent.ours().get(puzzle.program()), puzzle.rules(), moves, shrinks).position();
     Puzzle.Ending ending = puzzle.ending();
     if (puzzle.isFinishedBy(position)) {
       say("\n" + ending.lesson() + ". " + ending.cause() + "\n\n" + ending.remedy());
@@ -31,89 +41,99 @@ public final class GameText {
     } else if (position.hasResult(Result.NOT_WON)) {
       say("\nHint: " + puzzle.hint());
     }
+    puzzle.remark(position).map("\n"::concat).ifPresent(GameText::say);
+    if (puzzle.isFinishedBy(position) && number < Puzzle.ALL.size()) {
+      System.out.println("The next puzzle: " + Puzzle.command(number + 1));
+    }
     return status(position);
   }
 
-  /** Prints a free game, and returns the exit status. */
-  public static int print(Opponent opponent, List<Move> moves) throws UserException {
-    Position position = print(opponent, opponent.rules, moves);
-    opponent.advice(position).map("\n"::concat).ifPresent(System.out::println);
-    return status(position);
-  }
-
-  private static Position print(Opponent opponent, Rules rules, List<Move> moves)
+  /** The same for a free game. */
+  public static int print(Opponent opponent, List<Move> moves, boolean shrinks)
       throws UserException {
-    Opponent.Version version = opponent.latest();
-    Game game = version.play(rules, moves);
+    Game game = play(opponent, opponent.rules, moves, shrinks);
+    Cause.of(game, opponent.latest().watcher()).ifPresent(GameText::printEvents);
+    opponent.advice(game).map("\n"::concat).ifPresent(System.out::println);
+    return status(game.position());
+  }
+
+  /** Prints a game up to its verdict, and on request a shorter win. Returns the last of them. */
+  private static Game play(Opponent opponent, Rules rules, List<Move> moves, boolean shrinks)
+      throws UserException {
+    GameText text = new GameText();
+    Game game = Game.play(opponent.latest().with(rules), moves, text::printNew);
     Position position = game.position();
     opponent.requireNotRefused(position);
-    printRows(position);
+    text.printRest(position);
     position.exceptions().forEach(exception -> say(exception + "\n"));
     position
         .verdict()
         .ifPresentOrElse(
             GameText::say, () -> say("The game goes on. Add the move end to see who has won."));
-    Cause.of(game, version.watcher())
-        .ifPresent(cause -> {
-          String deciding = Move.join(cause.moves().stream().map(moves::get).toList());
-          say(
-              deciding.isEmpty()
-                  ? "You win even without a move."
-                  : "The moves that decided it: " + deciding);
-          printEvents(cause);
-        });
-    return position;
+    if (!shrinks || !position.hasResult(Result.WON)) {
+      return game;
+    }
+    Optional<List<Move>> fewer = new ShorterWin(game).find();
+    say(
+        fewer
+            .map(it -> "\nA shorter game also wins: " + Move.join(it) + "\n")
+            .orElse("\nThe workbench found no move to leave out."));
+    return fewer.isPresent() ? play(opponent, rules, fewer.get(), false) : game;
   }
 
   /** Prints the events that explain a win. */
   public static void printEvents(Cause cause) {
-    List<String> lines = new ArrayList<>();
+    cause.tries().ifPresent(GameText::say);
     if (!cause.rows().isEmpty()) {
-      lines.add("\nThe events that concern %s and %s:".formatted(cause.value(), cause.node()));
+      System.out.println(
+          "\nThe events that concern %s and %s:".formatted(cause.value(), cause.node()));
     }
-    cause.rows().forEach(row -> addRow(row, lines));
-    lines.forEach(System.out::println);
+    new GameText().printNew(cause.rows());
   }
 
   /** Prints what has happened, and the state of a game that goes on. */
   public static void printRows(Position position) {
-    List<String> lines = new ArrayList<>();
-    position.rows().forEach(row -> addRow(row, lines));
-    lines.add("");
+    new GameText().printRest(position);
+  }
+
+  private void printRest(Position position) {
+    printNew(position.rows());
+    System.out.println();
     if (position.verdict().isEmpty()) {
-      addState(position, lines);
+      printState(position);
     }
-    lines.forEach(System.out::println);
   }
 
-  private static void addRow(Position.Row row, List<String> lines) {
+  private void printNew(List<Position.Row> rows) {
+    rows.stream().skip(printed).forEach(this::printRow);
+    printed = rows.size();
+  }
+
+  private void printRow(Position.Row row) {
     if (!row.move().isEmpty()) {
-      lines.add(row.move());
+      out.println(row.move());
     }
-    lines.add(
-        "%11s  %s".formatted(row.seconds().isEmpty() ? "" : row.seconds() + " s", row.title()));
+    String time = row.seconds().isEmpty() ? "" : row.seconds() + " s";
+    out.println("%11s  %s".formatted(time, row.title()));
     for (Position.Detail detail : row.details()) {
-      lines.add(
-          " ".repeat(15)
-              + detail.text()
-              + (detail.line().isKnown() ? " (" + detail.line() + ")" : ""));
+      String line = detail.line().isKnown() ? " (" + detail.line() + ")" : "";
+      out.println(" ".repeat(15) + detail.text() + line);
     }
   }
 
-  private static void addState(Position position, List<String> lines) {
+  private static void printState(Position position) {
     for (Position.Node node : position.nodes()) {
-      lines.add(
-          node.name()
-              + node.read().map(read -> " has " + read).orElse(" does not answer a read yet"));
-      node.fields().forEach(field -> lines.add("  " + field.name() + " = " + field.text()));
+      String read = node.read().map(it -> " has " + it).orElse(" does not answer a read yet");
+      System.out.println(node.name() + read);
+      node.fields().forEach(it -> System.out.println("  " + it.name() + " = " + it.text()));
     }
     List<Position.InFlight> flight = position.flight();
-    lines.add(flight.isEmpty() ? "No message is in flight." : "In flight:");
+    System.out.println(flight.isEmpty() ? "No message is in flight." : "In flight:");
     flight.stream()
         .limit(MAX_IN_FLIGHT)
-        .forEach(it -> lines.add("  %-8s %s".formatted(it.name(), it.text())));
+        .forEach(it -> System.out.println("  %-8s %s".formatted(it.name(), it.text())));
     if (flight.size() > MAX_IN_FLIGHT) {
-      lines.add("  and " + (flight.size() - MAX_IN_FLIGHT) + " more");
+      System.out.println("  and " + (flight.size() - MAX_IN_FLIGHT) + " more");
     }
   }
 

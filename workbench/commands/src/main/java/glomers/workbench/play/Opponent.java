@@ -9,6 +9,8 @@ import glomers.workbench.game.Game;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Position;
 import glomers.workbench.game.Rules;
+import glomers.workbench.game.Setup;
+import glomers.workbench.game.ShorterWin;
 import glomers.workbench.program.JavaProject;
 import glomers.workbench.program.NoSourceException;
 import glomers.workbench.program.OurProgram;
@@ -56,8 +58,12 @@ public final class Opponent {
       return List.of(sources, problem).hashCode();
     }
 
+    Setup with(Rules rules) {
+      return new Setup(Programs.inProcess(system), system.args(), rules);
+    }
+
     Game play(Rules rules, List<Move> moves) {
-      return Game.play(Programs.inProcess(system), system.args(), rules, moves);
+      return Game.play(with(rules), moves, _ -> {});
     }
   }
 
@@ -145,6 +151,15 @@ public final class Opponent {
     return version;
   }
 
+  /** Whether a version that could be loaded is still the saved one. */
+  synchronized boolean isSaved(Version loaded) {
+    try {
+      return latest().id() == loaded.id();
+    } catch (UserException e) {
+      return false;
+    }
+  }
+
   /** Returns the search for a win against a version. */
   Exploration exploration(Version against) {
     SystemUnderTest system = against.system;
@@ -189,7 +204,8 @@ public final class Opponent {
   }
 
   /** Says what a win means for the program's author; empty if there is nothing to say. */
-  Optional<String> advice(Position position) {
+  Optional<String> advice(Game game) {
+    Position position = game.position();
     if (!position.hasResult(Position.Result.WON) || asksTooMuch(position)) {
       return Optional.empty();
     }
@@ -197,13 +213,15 @@ public final class Opponent {
         position.rows().stream()
             .flatMap(row -> row.details().stream())
             .anyMatch(detail -> detail.kind() == Position.Detail.Kind.DISK);
-    if (position.has(Position.Mark.CRASH) && !challenge().isOwn()) {
+    boolean hasCrash = position.has(Position.Mark.CRASH) && !challenge().isOwn();
+    if (hasCrash && !new ShorterWin(game).winsWithoutCrashes()) {
       String excuse = "Challenge 3c has no crashes, so a program for 3c need not survive one.";
       String next = isSolution() ? "" : " To look for a mistake, try to win without a crash.";
       return Optional.of(excuse + next).filter(any -> !usesDisk);
     }
-    return Optional.of("To look for the line with the mistake, run `" + command("learn") + "`.")
-        .filter(any -> !isSolution());
+    String needless = hasCrash ? "Your moves also win without a crash. " : "";
+    String learn = "To look for the line with the mistake, run `" + command("learn") + "`.";
+    return Optional.of(needless + learn).filter(any -> !isSolution());
   }
 
   /** Whether a game goes beyond 3a or 3b, so that even a correct program may lose it. */

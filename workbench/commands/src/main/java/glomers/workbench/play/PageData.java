@@ -6,6 +6,7 @@ import glomers.workbench.game.Game;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Position;
 import glomers.workbench.game.Rules;
+import glomers.workbench.game.ShorterWin;
 import glomers.workbench.program.RepeatCommand;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +30,8 @@ final class PageData {
   /**
    * Plays the game that an address describes. What is wrong in it is left out, and reported.
    *
-   * @param query the address's parameters: {@code puzzle}, {@code moves} and {@code against}
+   * @param query the address's parameters: {@code puzzle}, {@code moves} and {@code against}. With
+   *     {@code shrink}, the answer is only the moves of a shorter win, if one is found
    * @throws UserException if one of our programs is missing or broken
    */
   Map<String, Object> of(Map<String, String> query) throws UserException {
@@ -46,6 +48,11 @@ final class PageData {
     Opponent.Version version = first.latest();
     Game played = version.play(rules, moves);
     Position position = played.position();
+    if (query.containsKey("shrink")) {
+      return Map.of(
+          "moves",
+          new ShorterWin(played).find().map(Move::join).map(Move::split).orElse(List.of()));
+    }
     boolean isFinished = puzzle.filter(it -> it.isFinishedBy(position)).isPresent();
     List<Object> games = new ArrayList<>(List.of(game(first, version, position)));
     String against = query.getOrDefault("against", isFinished ? puzzle.get().cure() : "");
@@ -59,15 +66,13 @@ final class PageData {
 
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("launcher", RepeatCommand.launcher());
-    List<String> byNumber = List.of("play", "--puzzle", Integer.toString(number));
-    data.put(
-        "command", number == 0 ? first.command("play") : RepeatCommand.of(byNumber, List.of()));
+    data.put("command", number == 0 ? first.command("play") : Puzzle.command(number));
     data.put("own", own.map(it -> it.name).orElse(""));
     data.put("titles", Puzzle.ALL.stream().map(Puzzle::title).toList());
     data.put("number", number);
     data.put("puzzle", puzzle);
     data.put("isFinished", isFinished);
-    data.put("remark", number == 0 ? first.advice(position) : puzzle.get().remark(position));
+    data.put("remark", number == 0 ? first.advice(played) : puzzle.get().remark(position));
     data.put("rules", rules);
     data.put("cause", Cause.of(played, version.watcher()));
     data.put("moves", moves.stream().map(Move::toString).toList());

@@ -2,6 +2,7 @@ package glomers.workbench.play;
 
 import glomers.workbench.game.Position;
 import glomers.workbench.game.Rules;
+import glomers.workbench.program.RepeatCommand;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
@@ -61,6 +62,11 @@ public record Puzzle(
 
   private static <T> List<T> read(String name, Class<T[]> type) {
     return List.of(JsonMapper.shared().readValue(Puzzle.class.getResourceAsStream(name), type));
+  }
+
+  /** Returns the command line that starts a puzzle. */
+  static String command(int number) {
+    return RepeatCommand.of(List.of("play", "--puzzle", Integer.toString(number)), List.of());
   }
 
   /** Whether the player has earned the ending: by a win, or by an attack if nobody can win. */

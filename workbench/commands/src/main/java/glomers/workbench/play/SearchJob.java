@@ -46,10 +46,12 @@ final class SearchJob {
           throw new CancellationException("This search has ended, because another one has begun.");
         } else if (System.nanoTime() - due[0] >= 0) {
           due[0] = System.nanoTime() + REPORT_NANOS;
+          requireUnchanged(version);
           page.accept(Map.of("progress", text));
         }
       });
       ExplorationResult explored = exploration.run();
+      requireUnchanged(version);
       Map<String, Object> result = ExplorationText.json(exploration, explored);
       result.put("coverage", ExplorationText.coverage(explored).stream().map(Row::text).toList());
       page.accept(Map.of("result", result));
@@ -57,6 +59,14 @@ final class SearchJob {
       page.accept(Map.of("error", e.getMessage()));
     } catch (RuntimeException | OutOfMemoryError e) {
       page.accept(Map.of("error", "The workbench could not finish the search: " + e));
+    }
+  }
+
+  /** Ends the search if the program was saved, because the result would be about old code. */
+  private void requireUnchanged(Opponent.Version version) {
+    if (!opponent.isSaved(version)) {
+      throw new CancellationException(
+          "The program has changed, so the search has ended. Start it again to search the new version.");
     }
   }
 }

@@ -11,6 +11,7 @@ import glomers.workbench.game.ExplorationResult.Counterexample;
 import glomers.workbench.game.Game;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Rules;
+import glomers.workbench.game.Setup;
 import glomers.workbench.play.ExplorationText;
 import glomers.workbench.play.GameText;
 import glomers.workbench.program.RepeatCommand;
@@ -80,8 +81,8 @@ public record ExhaustiveRun(
       System.out.print(Paint.stdout().block(Row.block(rows), explored.verdict(), List.of()));
       rows.clear();
       if (game.isWon()) {
-        Game won =
-            Game.play(Programs.inProcess(system), system.args(), exploration.rules(), game.moves());
+        Setup setup = new Setup(Programs.inProcess(system), system.args(), exploration.rules());
+        Game won = Game.play(setup, game.moves(), _ -> {});
         Cause.of(won, () -> LineWatcher.of(system)).ifPresent(GameText::printEvents);
         System.out.println();
       }

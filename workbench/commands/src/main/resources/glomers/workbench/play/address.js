@@ -72,7 +72,7 @@ async function load(/** @type {string} */ query, remember = () => {}) {
 }
 
 /** Returns the game, or an error for the player. @returns {Promise<Data | string>} */
-async function ask(/** @type {string} */ query) {
+export async function ask(/** @type {string} */ query) {
   try {
     const response = await window.fetch(`game${query}`);
     return await (response.ok ? response.json() : response.text());

@@ -6,29 +6,25 @@ import { lineLink } from "./listing.js";
 /** @import { Arrow, Position, Row } from "./types.js" */
 
 const ON_LANE = ["START", "GIVE", "ARRIVAL", "TIMER", "READ"];
-/** How far along its way a message is drawn if it was lost, or is still in flight. */
-const PART_WAY = 0.72;
+/** How far short of its receiver's lane a message ends if it was lost, or is still in flight, in lanes. */
+const SHORT = 0.25;
 
 /**
  * @param {Position} position
  * @param {number} game which of the page's games it is
- * @param {number[]} [deciding] the moves to highlight; without them, the events in which a node gets a value after the end, or at its restart
  * @param {Row[]} [other] the rows of the same moves against another program
  */
-export function diagram({ rows, arrows, nodes }, game, deciding, other) {
+export function diagram({ rows, arrows, nodes, verdict }, game, other) {
   const all = nodes.map(({ name }) => name);
   const end = rows.findIndex((row) => row.kind === "END");
-  const moves = rows.filter((row) => row.move !== "");
   const differing = other && firstOwnFold(rows, other);
   const items = eventItems(rows, game);
   rows.forEach((row, i) => {
     items[i].classList.toggle("after-end", end >= 0 && i >= end);
-    items[i].classList.toggle("cause", deciding?.includes(moves.indexOf(row)) ?? false);
-    items[i].classList.toggle("rescue", !deciding && end >= 0 && row.gains.length > 0 && (i > end || row.kind === "CRASH"));
+    items[i].classList.toggle("rescue", verdict?.result !== "WON" && end >= 0 && row.gains.length > 0 && (i > end || row.kind === "CRASH"));
     items[i].querySelector("details")?.toggleAttribute("open", row === differing);
   });
-  const has = (/** @type {string} */ mark) => items.some((item) => item.classList.contains(mark));
-  const key = h("p", { class: "note" }, has("cause") ? "Amber marks the moves that decided the game." : has("rescue") ? "Green marks where a node got a value after the end, or at its restart." : null);
+  const key = h("p", { class: "note" }, items.some((item) => item.classList.contains("rescue")) ? "Green marks where a node got a value after the end, or at its restart." : null);
   const lanes = shape("svg", { "aria-hidden": "true" });
   const list = h("ol", {}, items, rows.length === 0 ? h("li", {}, "Nothing yet. Time runs downwards, and each message will be an arrow.") : null);
   const names = h("div", { class: "lane-names", "aria-hidden": "true" }, all.map((node) => h("span", {}, node)));
@@ -78,7 +74,7 @@ function draw(all, rows, arrows, items, width, height) {
   for (const { src, dest, sent, ended, isLost, isReply } of arrows) {
     const arrives = ended >= 0 && !isLost;
     const [x1, y1] = [x(src), tops[sent]];
-    const x2 = x1 + (x(dest) - x1) * (arrives ? 1 : PART_WAY);
+    const x2 = x(dest) - (arrives ? 0 : (Math.sign(x(dest) - x1) * SHORT * width) / all.length);
     const y2 = ended < 0 ? height - 8 : ended === sent ? y1 + 14 : tops[ended];
     const kind = `${isLost ? "lost-message" : ended < 0 ? "flying" : "arrived"}${isReply ? " answer" : ""}`;
     // A straight arrow across n1's lane would often hit an event there, and seem to be relayed.

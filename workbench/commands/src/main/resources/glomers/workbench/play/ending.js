@@ -1,5 +1,6 @@
 // @ts-check
 // The end of a game: who has won and why, and what to do next.
+import { ask } from "./address.js";
 import { exceptions } from "./board.js";
 import { eventItems } from "./diagram.js";
 import { h, prose } from "./dom.js";
@@ -49,17 +50,32 @@ export function ending(data, go) {
     h("h2", { id: "heading", tabindex: -1 }, headline),
     h("p", { class: "said" }, reasons(data, 0)),
     exceptions(game.position),
-    data.cause === null ? null : cause(moves, data.cause),
+    told === null ? null : lesson(data, told, go),
+    data.cause === null ? null : events(data.cause, told !== null),
     data.remark === null ? null : h("p", { id: "remark" }, prose(data.remark)),
-    told === null ? advice(data, go) : lesson(data, told, go),
-    h("p", { class: "buttons" }, moves.length > 0 ? retry : null),
+    told === null ? advice(data, go) : null,
+    h("p", { class: "buttons" }, moves.length > 0 ? retry : null, verdict?.result === "WON" && moves.length > (puzzle?.shortest ?? 0) + 1 ? shrink(go) : null),
   );
 }
 
-/** @type {(moves: string[], cause: Cause) => HTMLElement} */
-function cause(moves, { moves: deciding, value, node, rows }) {
-  const told = deciding.length === 0 ? "You win even without a move." : ["The moves that decided it: ", h("code", {}, deciding.map((i) => moves[i]).join("; "))];
-  return h("div", { id: "cause" }, h("p", { class: "quote cause" }, told), rows.length === 0 ? null : h("h3", {}, `The events that concern ${value} and ${node}`), h("ol", { class: "events" }, eventItems(rows, 0)));
+/** The events that explain a win. A puzzle folds them, because its lesson says the same in words. @type {(cause: Cause, isFolded: boolean) => HTMLElement} */
+function events({ value, node, tries, rows }, isFolded) {
+  const title = rows.length === 0 ? null : h(isFolded ? "summary" : "h3", {}, `The events that concern ${value} and ${node}`);
+  return h(isFolded ? "details" : "div", { id: "cause" }, title, h("p", { id: "tries" }, tries), h("ol", { class: "events" }, eventItems(rows, 0)));
+}
+
+/** A button that goes to a shorter win, which is a game of its own. Back returns to the longer one. @param {Go} go */
+function shrink(go) {
+  const status = h("span", { id: "shrinking", role: "status" });
+  const click = async () => {
+    status.textContent = "The workbench is replaying the game with fewer moves.";
+    const answer = await ask(`${location.search}&shrink`);
+    status.textContent = typeof answer === "string" ? answer : answer.moves.length === 0 ? "The workbench found no move to leave out." : "";
+    if (typeof answer !== "string" && answer.moves.length > 0 && status.isConnected) {
+      go({ moves: answer.moves });
+    }
+  };
+  return [h("button", { id: "shrink", click }, "Replay without the needless moves"), status];
 }
 
 /** A button for each program that the same moves can be played against. @type {(data: Data, go: Go) => HTMLElement} */

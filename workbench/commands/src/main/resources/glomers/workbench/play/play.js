@@ -115,8 +115,7 @@ function ended(data) {
   /** @type {(index: number, title: string) => HTMLElement} */
   const side = (index, title) => {
     const { position } = data.games[index];
-    const deciding = index === 0 ? data.cause?.moves : undefined;
-    return h("section", { id: index === 0 ? "own" : "other", class: "side" }, h("h2", {}, title), outcome(data, index), nodes(position), diagram(position, index, deciding, data.games[1 - index]?.position.rows));
+    return h("section", { id: index === 0 ? "own" : "other", class: "side" }, h("h2", {}, title), outcome(data, index), nodes(position), diagram(position, index, data.games[1 - index]?.position.rows));
   };
   const left = side(0, `Your moves against ${puzzle === null ? first.name : "the puzzle's program"}`);
   // A win has its cause above, so the whole game waits in a fold, unless another program stands beside it.

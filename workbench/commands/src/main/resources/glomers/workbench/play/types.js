@@ -13,9 +13,9 @@
  * @typedef {{rows: Row[], arrows: Arrow[], nodes: NodeState[], values: Value[], flight: InFlight[], possible: string[], hasTimer: boolean,
  *     exceptions: string[], verdict: Verdict | null}} Position
  * @typedef {{name: string, version: number, isSolution: boolean, problem: string | null, sources: {file: string, text: string}[], headline: string | null, position: Position}} Game
- * @typedef {{moves: number[], value: string, node: string, rows: Row[]}} Cause
+ * @typedef {{value: string, node: string, tries: string | null, rows: Row[]}} Cause
  * @typedef {{lesson: string, cause: string, code: string, remedy: string, chapter: number, section: string, next: string}} Ending
- * @typedef {{title: string, story: string, goal: string, hint: string, methods: string[], ending: Ending, cure: string}} Puzzle
+ * @typedef {{title: string, story: string, goal: string, hint: string, methods: string[], ending: Ending, shortest: number, cure: string}} Puzzle
  * @typedef {{launcher: string, command: string, remark: string | null, own: string, titles: string[], number: number, puzzle: Puzzle | null, isFinished: boolean,
  *     cause: Cause | null, rules: {attacks: string[], values: number, drops: number}, moves: string[], errors: string[], others: Record<string, string>, games: Game[]}} Data
  * @typedef {{"valid?": boolean | string, counterexample?: {steps: string[], problem: string}, unfinished?: string, bound: string, coverage: string[]}} Search

@@ -103,7 +103,7 @@ class AnalyzeCommandTest {
     assertThat(out)
         .startsWith("Expected no duplicate values in a read, but n0 showed value 3 twice.");
     Path page = directory.resolve(out.replaceFirst("(?s).*\n  report +(\\S+).*", "$1"));
-    assertThat(page).content().contains("\"values\":[3]}");
+    assertThat(page).content().contains("\"values\":[3],");
   }
 
   @Test

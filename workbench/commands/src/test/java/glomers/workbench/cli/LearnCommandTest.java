@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -439,13 +439,16 @@ class LearnCommandTest {
         Files.createDirectory(directory.resolve("hops")).resolve("Mine.java"), source);
     CommandLineRun run =
         CommandLineRun.of(directory, "learn", "hops", "--challenge", "3b", "--once", "--json");
-    Matcher ran = Pattern.compile("ran only (\\d+) of its (\\d+) seeds").matcher(run.out());
-    int omitted =
-        ran.results()
-            .mapToInt(it -> Integer.parseInt(it.group(2)) - Integer.parseInt(it.group(1)))
-            .sum();
-    assertThat(omitted).as(run.out()).isPositive();
-    assertThat(run.out()).containsPattern("\"seeds\" ?: ?" + (200 - omitted) + ",");
+    List<MatchResult> remarks =
+        Pattern.compile("this attempt ran (\\d+) of its 200 seeds")
+            .matcher(run.out())
+            .results()
+            .toList();
+    assertThat(remarks).as(run.out()).hasSize(1);
+    assertThat(Integer.parseInt(remarks.getFirst().group(1))).isLessThan(200);
+    assertThat(run.out())
+        .containsPattern("\"seeds\" ?: ?" + remarks.getFirst().group(1) + ",")
+        .doesNotContain("your nodes");
     assertThat(run.status()).isZero();
   }
 

@@ -35,9 +35,9 @@ class MaelstromCausesTest {
       quoteCharacter = '`',
       textBlock =
           """
-          debug-print       | 0 | malformed-line | n2's STDOUT is not a message (not a JSON object): got 4
+          debug-print       | 0 | malformed-line | n2's STDOUT is not a message (not a JSON object): "got 4"
           prints-a-number   | 0 | malformed-line | n2's STDOUT is valid JSON, but the message or its body is not an object. Maelstrom did not log the line
-          greeting          | 1 | malformed-line | : starting up
+          greeting          | 1 | malformed-line | : "starting up"
           null-id           | 0 | malformed-line | (id must be a whole number if it is present)
           unknown-dest      | 0 | invalid-dest   | n1 sent a message to "n3", which doesn't exist: n1 -> n3 {
           late-reply        | 0 | silenced       | n1 sent a message to c7, which was not connected: n1 -> c7 {
@@ -146,7 +146,7 @@ class MaelstromCausesTest {
           Assert failed: Invalid source for message #maelstrom.net.message.Message{:id 3, :src "", :dest "c1", :body {}} | wrong-src | with src set to "", which doesn't exist
           Assert failed: Invalid dest for message {:id 3, :src "n1", :dest "kv", :body {:a b c}} | invalid-dest | n1 sent a message to "kv"
           No such node in network: "c12" | silenced | n1 sent a message to c12, which was not connected
-          Node n1 printed a line to STDOUT which was not well-formed JSON:~No such node in network: "c1"~Did you mean | malformed-line | a JSON object): No such node
+          Node n1 printed a line to STDOUT which was not well-formed JSON:~No such node in network: "c1"~Did you mean | malformed-line | a JSON object): "No such node
           nth not supported on this type: Character | malformed-line | encodes the message or its body as a JSON string instead of an object
           nobody expected this | malformed-line | this error: a.Error: nobody expected this
           """)

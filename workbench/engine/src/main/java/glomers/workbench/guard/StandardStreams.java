@@ -44,6 +44,14 @@ public final class StandardStreams {
     }
   }
 
+  /** Returns this thread's STDOUT, for a simulation's thread that prints on its behalf. */
+  public static PrintStream stdout() {
+    Captured captured = CAPTURED.get();
+    return captured == null
+        ? System.out
+        : new PrintStream(captured.out, true, StandardCharsets.UTF_8);
+  }
+
   /** A stream in UTF-8, the encoding that the launcher sets. */
   private static PrintStream guarded(PrintStream original, boolean isStdout) {
     return new PrintStream(new Guarded(original, isStdout), true, StandardCharsets.UTF_8);

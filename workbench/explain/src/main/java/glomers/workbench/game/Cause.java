@@ -1,5 +1,6 @@
 package glomers.workbench.game;
 
+import glomers.workbench.finding.Phrases;
 import glomers.workbench.game.Position.Detail;
 import glomers.workbench.game.Position.Row;
 import glomers.workbench.game.Timeline.Event;
@@ -11,18 +12,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * What decided a game that was won. Immutable.
+ * The events that explain a win, from the game that was played. Immutable.
  *
- * @param moves the indices of the moves that win by themselves, and of which none can be left out
  * @param value the value in question
  * @param node the node that lacks or repeats it, or that has not answered
- * @param rows the events of the whole game that concern both, in order
+ * @param tries a sentence that counts the node's messages with the value, and those that were lost,
+ *     because not all of them may have a row; empty if there were none
+ * @param rows the events that concern both, in order
  */
-public record Cause(List<Integer> moves, String value, String node, List<Row> rows) {
+public record Cause(String value, String node, Optional<String> tries, List<Row> rows) {
   /** The limit for the rows and their details, so that they fit on a screen. */
   private static final int MAX_LINES = 24;
 
@@ -37,49 +37,34 @@ public record Cause(List<Integer> moves, String value, String node, List<Row> ro
 
   private static Cause of(Game played, Optional<LineWatcher> watcher) {
     Setup setup = played.setup;
-    List<Move> moves = played.applied;
-    List<Integer> deciding = decidingMoves(setup, moves);
-    KeyEvents key = new KeyEvents(played, deciding, only(deciding, moves, setup).breaches());
+    KeyEvents key = new KeyEvents(played);
     List<Integer> numbers = key.byImportance();
     Game watched =
         watcher
             .map(it ->
                 Game.replay(
                     new Setup(it.nodes(), setup.args(), setup.rules()),
-                    moves,
+                    played.applied,
                     loop -> Timeline.watching(loop, it, numbers)))
             .filter(it -> it.verdict().equals(played.verdict()))
             .orElse(played);
     List<Event> events = new ArrayList<>(watched.table.timeline.events());
     events.removeIf(it -> !numbers.contains(it.number));
     events.sort(Comparator.comparingInt(it -> numbers.indexOf(it.number)));
-    return new Cause(deciding, key.value, key.node, shortened(events, key));
+    return new Cause(key.value, key.node, tries(played.table.links, key), shortened(events, key));
   }
 
-  /**
-   * Leaves out moves, from the last to the first, as long as the game is still won. A long game
-   * first loses whole groups of moves, which saves most of the replays.
-   */
-  private static List<Integer> decidingMoves(Setup setup, List<Move> moves) {
-    int length = (int) moves.stream().takeWhile(it -> it.kind() != Move.Kind.END).count();
-    List<Integer> kept = IntStream.range(0, length).boxed().toList();
-    for (int group = Math.max(1, length / 8); group > 0; ) {
-      int before = kept.size();
-      for (int end = before; end > 0; end -= group) {
-        List<Integer> fewer = new ArrayList<>(kept);
-        fewer.subList(Math.max(0, end - group), end).clear();
-        kept = only(fewer, moves, setup).isWon() ? fewer : kept;
-      }
-      group = group == 1 && kept.size() < before ? 1 : group / 2;
-    }
-    return kept;
-  }
-
-  /** Plays only some of the moves, and ends the game. */
-  private static Game only(List<Integer> indices, List<Move> moves, Setup setup) {
-    Stream<Move> ended =
-        Stream.concat(indices.stream().map(moves::get), Move.parse("end").stream());
-    return Game.replay(setup, ended.toList(), Timeline::undescribed);
+  private static Optional<String> tries(Links links, KeyEvents key) {
+    int sent = links.tries.getOrDefault(List.of(key.value, key.node), 0);
+    int lost = links.losses.getOrDefault(List.of(key.value, key.node), 0);
+    String share =
+        lost == 0 ? "none" : lost < sent ? Integer.toString(lost) : sent == 2 ? "both" : "all";
+    String fate =
+        sent > 1 ? "lost " + share + " of them" : lost == 1 ? "lost it" : "did not lose it";
+    String text =
+        "%s to %s contained %s, and the network %s."
+            .formatted(Phrases.count(sent, "message"), key.node, key.value, fate);
+    return Optional.of(text).filter(_ -> sent > 0);
   }
 
   /** Takes as many of the events as fit, the most important first, and returns them in order. */

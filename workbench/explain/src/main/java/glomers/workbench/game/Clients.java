@@ -1,5 +1,7 @@
 package glomers.workbench.game;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Message;
 import glomers.workbench.game.Position.Detail;
@@ -10,8 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Makes the requests of a game's clients, and keeps what the nodes answer. Not thread-safe. */
@@ -19,7 +20,9 @@ final class Clients {
   /** The values that the player can give, in order. */
   static final List<Long> VALUES = List.of(101L, 102L, 103L, 104L, 105L);
 
-  private static final Pattern NUMBER = Pattern.compile("\\d+");
+  /** Matches one of the {@link #VALUES} in a body, unless it is an id. */
+  private static final Pattern VALUE =
+      Pattern.compile("10[1-5](?!\\d)(?<!(\\d|\"msg_id\":|\"in_reply_to\":)...)");
 
   private final Timeline timeline;
   private final List<Value> values = new ArrayList<>();
@@ -40,9 +43,8 @@ final class Clients {
 
   /** Returns the game's values that a message has among its fields, apart from its ids. */
   static List<String> valuesIn(Packet packet) {
-    Set<String> numbers = new TreeSet<>();
-    NUMBER.matcher(packet.payload().toString()).results().forEach(it -> numbers.add(it.group()));
-    return VALUES.stream().map(String::valueOf).filter(numbers::contains).toList();
+    String body = new String(packet.json(), UTF_8);
+    return VALUE.matcher(body).results().map(MatchResult::group).distinct().sorted().toList();
   }
 
   long nextValue() {

@@ -1,6 +1,5 @@
 package glomers.workbench.game;
 
-import glomers.common.node.NodeProgram;
 import glomers.workbench.finding.Phrases;
 import glomers.workbench.game.Move.Kind;
 import glomers.workbench.game.Position.Row;
@@ -13,8 +12,8 @@ import glomers.workbench.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Plays moves against a program. The same program and moves always give the same position. */
 public final class Game {
@@ -35,7 +34,8 @@ public final class Game {
   final Table table;
   private final Timeline timeline;
   private final Links links;
-  private final List<String> crashes = new ArrayList<>();
+  final List<String> crashes = new ArrayList<>();
+  private Runnable afterMove = () -> {};
   private Optional<Verdict> verdict = Optional.empty();
   private int moves;
   private int drops;
@@ -51,11 +51,15 @@ public final class Game {
     links = table.links;
   }
 
-  /** Plays a game from its start. Thread-safe. */
-  public static Game play(
-      Supplier<NodeProgram> program, List<String> args, Rules rules, List<Move> moves) {
+  /**
+   * Plays a game from its start. Thread-safe.
+   *
+   * @param listener gets all rows so far after each move
+   */
+  public static Game play(Setup setup, List<Move> moves, Consumer<List<Row>> listener) {
     ProgramGuard guard = new ProgramGuard();
-    Game game = new Game(new Setup(program, args, rules), Timeline::described, guard);
+    Game game = new Game(setup, Timeline::described, guard);
+    game.afterMove = () -> listener.accept(game.timeline.rows());
     game.last = guard.run(() -> game.play(moves), overrun -> game.abandon(overrun.message()));
     return game;
   }
@@ -89,6 +93,7 @@ public final class Game {
     table.endMove();
     for (int i = 0; i < all.size() && table.halted().isEmpty(); i++) {
       play(all.get(i), i == all.size() - 1);
+      afterMove.run();
     }
   }
 

@@ -41,11 +41,7 @@ record Judge(
   }
 
   /** A node that lacks, repeats or invents a value, or has not answered its broadcast. */
-  record Breach(String value, String node, boolean isRepeated) {
-    Breach withValue(long other) {
-      return new Breach(Long.toString(other), node, isRepeated);
-    }
-  }
+  record Breach(String value, String node, boolean isRepeated) {}
 
   Judge {
     unanswered = unanswered.stream().filter(it -> !crashes.contains(it.origin())).toList();

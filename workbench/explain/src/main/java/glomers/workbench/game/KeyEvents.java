@@ -15,29 +15,28 @@ import java.util.stream.Stream;
 final class KeyEvents {
   private static final int MAX_DETAILS = 6;
 
+  /** How many tries and losses are chosen for their own sake. A {@link Cause} counts them all. */
+  private static final int MAX_TRIES = 5;
+
   final String value;
   final String node;
   private final boolean isRepeated;
   private final List<Event> events;
-  private final List<Integer> deciding;
+  private final List<Judge.Breach> breaches;
   private final Optional<Event> give;
 
-  /** Chooses a breach. {@code decided} are those of the game with only the deciding moves. */
-  KeyEvents(Game game, List<Integer> deciding, List<Judge.Breach> decided) {
-    this.deciding = deciding;
+  /** Chooses a breach, if possible one in which no crash has erased the value. */
+  KeyEvents(Game game) {
     events = game.table.timeline.events();
-    // The shorter game numbers its values anew, in the order of the deciding moves.
-    List<String> given =
-        events.stream()
-            .filter(it -> it.kind == Kind.GIVE && decides(it))
-            .map(it -> it.carried.getFirst())
-            .toList();
-    Predicate<Judge.Breach> isDecided =
-        it ->
-            given.contains(it.value())
-                && decided.contains(it.withValue(Clients.VALUES.get(given.indexOf(it.value()))));
-    List<Judge.Breach> all = game.breaches();
-    Judge.Breach breach = all.stream().filter(isDecided).findFirst().orElse(all.getFirst());
+    breaches = game.breaches();
+    Judge.Breach breach =
+        breaches.stream()
+            .filter(it ->
+                it.isRepeated()
+                    || !game.crashes.contains(it.node())
+                    || !everHolds(it.node(), it.value()))
+            .findFirst()
+            .orElse(breaches.getFirst());
     value = breach.value();
     node = breach.node();
     isRepeated = breach.isRepeated();
@@ -58,29 +57,47 @@ final class KeyEvents {
     List<Optional<Event>> chosen = new ArrayList<>(List.of(give, arrival));
     List<Event> crashes =
         events.stream()
-            .filter(it -> it.kind == Kind.CRASH && (decides(it) || isOn(it, node)))
+            .filter(it ->
+                it.kind == Kind.CRASH && (isOn(it, node) || everHolds(it.nodes.getFirst(), value)))
             .toList();
     crashes.forEach(it -> chosen.add(Optional.of(it)));
     Predicate<Event> changes =
         it -> isOn(it, node) && it.details.stream().anyMatch(this::isChangeOfValue);
     chosen.add(isRepeated ? first(changes) : last(changes));
+    // A message without any value may have announced this one, or asked for it.
+    Stream.of(value, "")
+        .flatMap(lost -> events.stream().filter(it -> it.kind != Kind.TIMER && loses(it, lost)))
+        .limit(MAX_TRIES)
+        .forEach(it -> chosen.add(Optional.of(it)));
     if (isRepeated) {
       chosen.addAll(List.of(again, again.flatMap(this::causeOf), arrival.flatMap(this::causeOf)));
     } else {
       chosen.add(first(it -> it.marks.contains(Mark.DISCARDS) && isOn(it, node)));
+      chosen.add(
+          first(it ->
+              it.marks.contains(Mark.SETTLES)
+                  && it.peer.equals(node)
+                  && it.carried.contains(value)));
       chosen.add(attempt);
+      // Without a sender that is still alive, a peer may have failed to relay the value.
+      boolean needsRelay = sent.isEmpty() || !crashes.isEmpty();
+      chosen.add(first(it -> needsRelay && it.kind == Kind.ARRIVAL && it.gains.contains(value)));
       attempt.ifPresent(it -> chosen.addAll(chancesAfter(it)));
       chosen.add(
           attempt.flatMap(from ->
               last(it ->
                   it.matters && isOn(it, node) && isOn(from, it.peer) && it.number > from.number)));
-      // Without a sender that is still alive, a peer may have failed to relay the value.
-      boolean needsRelay = sent.isEmpty() || !crashes.isEmpty();
-      chosen.add(first(it -> needsRelay && it.kind == Kind.ARRIVAL && it.gains.contains(value)));
     }
-    Predicate<Event> isMove = it -> List.of(Kind.GIVE, Kind.DROP, Kind.CUT).contains(it.kind);
-    Stream<Event> moves = events.stream().filter(isMove.and(this::decides));
-    return Stream.concat(chosen.stream().flatMap(Optional::stream), moves)
+    // Another value can take this one's place, in a message or in a field.
+    Predicate<Event> isOnOrigin = it -> give.stream().anyMatch(own -> own.nodes.equals(it.nodes));
+    Stream<Event> rest =
+        events.stream()
+            .filter(it ->
+                it.kind == Kind.GIVE
+                    ? isOn(it, node) || isOnOrigin.test(it)
+                    : it.sentValues.contains(List.of(value, node)))
+            .limit(MAX_TRIES);
+    return Stream.concat(chosen.stream().flatMap(Optional::stream), rest)
         .map(it -> it.number)
         .distinct()
         .toList();
@@ -124,12 +141,12 @@ final class KeyEvents {
             .filter(it -> it.kind() == Detail.Kind.CHANGE || it.kind() == Detail.Kind.EXCEPTION)
             .map(Detail::line)
             .toList();
-    // A crash erases every field, but only the value matters.
-    details.removeIf(it ->
-        event.kind == Kind.CRASH
-            && it.kind() == Detail.Kind.CHANGE
-            && !it.line().isKnown()
-            && !it.text().contains(value));
+    if (event.kind == Kind.CRASH) {
+      // A restart sets every field anew. Only the value matters, and how the disk is read.
+      List<Detail> start = details.stream().takeWhile(it -> it.kind() != Detail.Kind.DISK).toList();
+      details.removeIf(it -> it.kind() == Detail.Kind.CHANGE && !isChangeOfValue(it));
+      details.removeIf(it -> it.kind() == Detail.Kind.CONDITION && start.contains(it));
+    }
     // If a line changes a field or throws, that already shows the outcome of its condition.
     details.removeIf(it -> it.kind() == Detail.Kind.CONDITION && acting.contains(it.line()));
     for (Detail.Kind minor : List.of(Detail.Kind.LOG, Detail.Kind.CONDITION, Detail.Kind.CHANGE)) {
@@ -151,8 +168,15 @@ final class KeyEvents {
     return first(it -> it.number == event.origin);
   }
 
-  private boolean decides(Event event) {
-    return deciding.contains(event.move);
+  private boolean everHolds(String name, String held) {
+    return first(it -> isOn(it, name) && it.gains.contains(held)).isPresent();
+  }
+
+  /** Whether an event loses something for a node that breaks the promise for the value. */
+  private boolean loses(Event event, String lost) {
+    return breaches.stream()
+        .anyMatch(
+            it -> it.value().equals(value) && event.lostValues.contains(List.of(lost, it.node())));
   }
 
   private static boolean isOn(Event event, String name) {

@@ -33,6 +33,9 @@ final class Links {
   private final Set<Message> drawn = new LinkedHashSet<>(); // those that may get an arrow
   // Each request, by its sender and its id, for the description of its reply.
   private final Map<List<Object>, Request> requests = new LinkedHashMap<>();
+  // How many messages contained each value, and how many of them were lost, by value and receiver.
+  final Map<List<String>, Integer> tries = new LinkedHashMap<>();
+  final Map<List<String>, Integer> losses = new LinkedHashMap<>();
   private long sent;
 
   private record Request(String text, List<String> values) {}
@@ -43,6 +46,7 @@ final class Links {
     final long number; // counts the game's messages between nodes
     private final SourceLocation line;
     private final Event sent;
+    private List<String> values = List.of(); // known if it is counted or examined
     private Event ended; // null while it is in flight
     private boolean isLost;
 
@@ -63,16 +67,18 @@ final class Links {
     Message message = new Message(packet, ++sent, line, timeline.current());
     boolean isLooped = packet.src().equals(packet.dest());
     boolean isCut = !isLooped && isCut(packet.src(), packet.dest());
+    if (timeline.isDescribed() || timeline.isExamining()) {
+      message.values = Clients.valuesIn(packet);
+      message.values.forEach(it -> tries.merge(List.of(it, packet.dest()), 1, Integer::sum));
+    }
     if (timeline.isExamining()) {
       drawn.add(message);
-      Clients.valuesIn(packet)
-          .forEach(it -> message.sent.sentValues.add(List.of(it, packet.dest())));
+      message.values.forEach(it -> message.sent.sentValues.add(List.of(it, packet.dest())));
       String content = content(packet);
       packet
           .msgId()
-          .ifPresent(id ->
-              requests.put(
-                  List.of(packet.src(), id), new Request(content, Clients.valuesIn(packet))));
+          .ifPresent(
+              id -> requests.put(List.of(packet.src(), id), new Request(content, message.values)));
       String what = (packet.isReply() ? "replies " : "sends ") + content;
       if (isCut) {
         timeline.add(
@@ -103,8 +109,7 @@ final class Links {
       event.cause = message.sent;
       event.origin = message.sent.number;
       event.peer = packet.src();
-      Stream<String> asked = requestOf(packet).stream().flatMap(it -> it.values.stream());
-      event.carried = Stream.concat(Clients.valuesIn(packet).stream(), asked).distinct().toList();
+      event.carried = carried(message);
     }
     message.sent.undelivered--;
     end(message, false);
@@ -147,12 +152,27 @@ final class Links {
     looped.remove(message);
     message.ended = timeline.current();
     message.isLost = isLost;
+    Packet packet = message.packet;
+    if (isLost) {
+      message.values.forEach(it -> losses.merge(List.of(it, packet.dest()), 1, Integer::sum));
+    }
     if (timeline.isExamining()) {
       drawn.add(message);
       if (isLost) {
         message.ended.marks.add(Mark.LOSS);
+        List<String> lost = carried(message).isEmpty() ? List.of("") : carried(message);
+        for (String value : lost) {
+          message.ended.lostValues.add(List.of(value, packet.src()));
+          message.ended.lostValues.add(List.of(value, packet.dest()));
+        }
       }
     }
+  }
+
+  /** Returns the values in a message, and in the request that it answers. */
+  private List<String> carried(Message message) {
+    Stream<String> asked = requestOf(message.packet).stream().flatMap(it -> it.values.stream());
+    return Stream.concat(message.values.stream(), asked).distinct().toList();
   }
 
   /** Returns how many messages the nodes have sent to nodes. */
@@ -222,7 +242,13 @@ final class Links {
     Packet packet = message.packet;
     int ended = message.ended == null ? -1 : message.ended.row;
     return new Arrow(
-        packet.src(), packet.dest(), message.sent.row, ended, message.isLost, packet.isReply());
+        packet.src(),
+        packet.dest(),
+        message.sent.row,
+        ended,
+        message.isLost,
+        packet.isReply(),
+        message.values);
   }
 
   private String describe(Packet packet) {

@@ -64,7 +64,7 @@ public record Position(
     }
   }
 
-  /** A fact about an event, by which a game finds the events that decide it. */
+  /** A fact about an event, by which a game finds the events that explain it. */
   public enum Mark {
     /** A message is lost. */
     LOSS,
@@ -105,9 +105,16 @@ public record Position(
    *
    * @param sent the index of the row in which it was sent
    * @param ended the index of the row in which it arrived or was lost; -1 if it is in flight
+   * @param values the game's values that it contains
    */
   public record Arrow(
-      String src, String dest, int sent, int ended, boolean isLost, boolean isReply) {}
+      String src,
+      String dest,
+      int sent,
+      int ended,
+      boolean isLost,
+      boolean isReply,
+      List<String> values) {}
 
   /**
    * The state of a node.

@@ -31,15 +31,11 @@ final class Rescues {
     }
     List<String> sentences = last.values().stream().flatMap(Optional::stream).toList();
     long given = rows.stream().filter(it -> it.kind() == Row.Kind.GIVE).count();
-    if (!sentences.isEmpty() || last.size() < given * rules.nodes()) {
-      return sentences;
-    }
     boolean isAttacked =
         rows.stream().anyMatch(it -> it.marks().contains(Mark.LOSS) || it.kind() == Row.Kind.CRASH);
-    return List.of(
-        isAttacked
-            ? "Your attacks came too late, or hit messages that no node needed."
-            : "Every value reached every node, because no message was lost.");
+    return sentences.isEmpty() && isAttacked && last.size() >= given * rules.nodes()
+        ? List.of("Your attacks came too late, or hit messages that no node needed.")
+        : sentences;
   }
 
   /** Says how a node got a value in spite of the player; empty if nothing was in its way. */
@@ -57,28 +53,29 @@ final class Rescues {
             .filter(it -> it.ended() == index && !it.isLost() && row.carried().contains(value))
             .findFirst();
     String got = node + " got " + value + arrow.map(it -> " from " + it.src()).orElse("");
+    List<Arrow> carriers = arrows.stream().filter(it -> it.values().contains(value)).toList();
     if (end >= 0) {
-      return arrow.map(it -> got + ", " + how(rows.get(it.sent()), it.sent() < end) + ".");
+      // A crash, a cut or a lost request without any value can hold up every value.
+      boolean wasAttacked =
+          carriers.stream().anyMatch(it -> it.isLost() || (it.sent() < end && it.ended() >= end))
+              || arrows.stream()
+                  .anyMatch(it -> it.isLost() && !it.isReply() && it.values().isEmpty())
+              || before.stream()
+                  .anyMatch(it -> it.kind() == Row.Kind.CRASH || it.kind() == Row.Kind.CUT);
+      return arrow
+          .filter(_ -> wasAttacked)
+          .map(it -> got + ", " + how(rows.get(it.sent()), it.sent() < end) + ".");
     } else if (row.kind() == Row.Kind.GIVE) {
       return Optional.empty();
     } else if (before.stream()
         .anyMatch(it -> it.kind() == Row.Kind.CRASH && it.nodes().contains(node))) {
       return Optional.of(got + " after its crash.");
     }
-    int give =
-        before.stream()
-            .map(it -> it.kind() == Row.Kind.GIVE && it.carried().contains(value))
-            .toList()
-            .indexOf(true);
     boolean wasHit =
-        arrows.stream()
-            .anyMatch(it ->
-                it.isLost()
-                    && !it.isReply()
-                    && it.dest().equals(node)
-                    && give <= it.sent()
-                    && it.ended() < index);
-    return Optional.of(got + ", although an earlier message to it was lost.").filter(_ -> wasHit);
+        carriers.stream()
+            .anyMatch(it -> it.isLost() && it.dest().equals(node) && it.ended() < index);
+    return Optional.of(got + ", although an earlier message with that value was lost.")
+        .filter(_ -> wasHit);
   }
 
   private static String how(Row sent, boolean wasInFlight) {

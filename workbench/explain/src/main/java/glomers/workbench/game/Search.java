@@ -146,8 +146,7 @@ final class Search {
 
   private Counterexample replay(List<Move> moves) {
     List<Move> ended = join(moves, END);
-    return new Counterexample(
-        ended, Game.play(setup.program(), setup.args(), setup.rules(), ended).position());
+    return new Counterexample(ended, Game.play(setup, ended, _ -> {}).position());
   }
 
   private boolean goesOn() {

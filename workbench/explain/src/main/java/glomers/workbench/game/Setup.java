@@ -7,9 +7,10 @@ import glomers.workbench.scenario.ScenarioBuilder;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What all games of a search have in common. Immutable. */
-record Setup(Supplier<NodeProgram> program, List<String> args, Rules rules, Scenario scenario) {
-  Setup(Supplier<NodeProgram> program, List<String> args, Rules rules) {
+/** A program and the rules: what the games against it have in common. Immutable. */
+public record Setup(
+    Supplier<NodeProgram> program, List<String> args, Rules rules, Scenario scenario) {
+  public Setup(Supplier<NodeProgram> program, List<String> args, Rules rules) {
     this(
         program,
         args,

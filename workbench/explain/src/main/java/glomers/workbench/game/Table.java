@@ -167,6 +167,11 @@ final class Table implements Cluster.Listener {
     return loop.now();
   }
 
+  /** Returns how many messages and timers the game has used. */
+  long work() {
+    return loop.events() + sent;
+  }
+
   /** Returns how many messages the nodes have sent, to anybody. */
   long sent() {
     return sent;
@@ -224,7 +229,7 @@ final class Table implements Cluster.Listener {
       exceed("More than " + MAX_MESSAGES + " messages are in flight, which is the game's limit.");
     } else if (bytes > MAX_BYTES) {
       exceed("The program's messages have grown too large for the game.");
-    } else if (loop.events() + sent > MAX_EVENTS) {
+    } else if (work() > MAX_EVENTS) {
       exceed("The program has used more messages and timers than the game allows.");
     }
   }

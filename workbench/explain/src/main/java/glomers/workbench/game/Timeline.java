@@ -58,7 +58,7 @@ final class Timeline {
   private final IntFunction<Optional<Watch>> watches; // by the event's number
   private final List<Event> kept = new ArrayList<>(); // of all moves
   private Optional<Watch> running = Optional.empty();
-  private int moves;
+
   private int numbers;
   private final List<Row> rows = new ArrayList<>();
   private final List<Event> events = new ArrayList<>(); // of the current move
@@ -78,8 +78,10 @@ final class Timeline {
     final Set<Mark> marks = EnumSet.noneOf(Mark.class);
     List<String> carried = List.of();
     final Set<List<String>> sentValues = new LinkedHashSet<>(); // pairs of a value and its receiver
+    // Of each lost message: pairs of a value that it carries or answers, or "", and either end.
+    final Set<List<String>> lostValues = new LinkedHashSet<>();
     int number; // counts the game's examined events
-    int move; // the index of its move
+
     int origin = -1; // the number of the event that sent its message, or set its timer
     SourceLocation line = SourceLocation.NONE; // where its timer was set
     String peer = ""; // the sender of its message, or the node whose reply has timed out
@@ -200,7 +202,7 @@ final class Timeline {
       current =
           new Event(isExamining() ? kind : Row.Kind.OMITTED, List.of(nodes), loop.now(), title);
       current.number = ++numbers;
-      current.move = moves - 1;
+
       events.add(current);
     }
     return current;
@@ -208,6 +210,11 @@ final class Timeline {
 
   Event current() {
     return current;
+  }
+
+  /** Whether the whole game is described, as opposed to some of its events or none. */
+  boolean isDescribed() {
+    return lastExamined == Integer.MAX_VALUE;
   }
 
   /** Whether the current event may get a row, so that its details are worth finding out. */
@@ -263,7 +270,6 @@ final class Timeline {
   void beginMove(Move move, boolean isLatest) {
     name = numbers <= lastExamined ? move.toString() : "";
     showsRepeats = isLatest;
-    moves++;
   }
 
   /** Turns the events since the previous call into rows. The first row gets the move's name. */

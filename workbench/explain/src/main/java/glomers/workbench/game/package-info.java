@@ -8,7 +8,8 @@
  *
  * <p>{@code Game} applies each move to the {@code Nodes}, the {@code Links} between them and their
  * {@code Clients}. The {@code Timeline} records what happens. After the {@code Ending}, the {@code
- * Judge} decides who has won. A {@link glomers.workbench.game.Cause} explains a win.
+ * Judge} decides who has won. A {@link glomers.workbench.game.Cause} explains a win, and a {@link
+ * glomers.workbench.game.ShorterWin} leaves moves out of it.
  *
  * <p>An {@link glomers.workbench.game.Exploration} looks for a win: its {@code Search} goes through
  * the games that {@code NextMoves} allows, and plays each as a quick {@code Trial}.

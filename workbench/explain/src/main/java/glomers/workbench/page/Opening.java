@@ -6,7 +6,6 @@ import glomers.workbench.report.Row;
 import glomers.workbench.report.VerdictText;
 import glomers.workbench.values.Explanation;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The first lines of a report, which are those of the terminal. Immutable.
@@ -14,8 +13,10 @@ import java.util.stream.Stream;
  * @param rows the cause, below the sentence
  * @param finding the message of the finding that these lines tell; empty if they tell none
  * @param values the value that these lines are about, if there is one
+ * @param isDisputed whether the workbench would fail this run, which Maelstrom has passed
  */
-public record Opening(String sentence, List<Row> rows, String finding, List<Long> values) {
+public record Opening(
+    String sentence, List<Row> rows, String finding, List<Long> values, boolean isDisputed) {
 
   public static Opening of(Judgement judged, List<Explanation> explanations) {
     List<Long> named = judged.decisive().map(Opening::valueOf).orElse(List.of());
@@ -23,19 +24,18 @@ public record Opening(String sentence, List<Row> rows, String finding, List<Long
         judged.sentence(),
         VerdictText.cause(judged, explanations),
         judged.decisive().map(Finding::message).orElse(""),
-        judged.example(explanations).map(it -> List.of(it.value())).orElse(named));
+        judged.example(explanations).map(it -> List.of(it.value())).orElse(named),
+        false);
   }
 
   /** Opens the report of a step that failed, which has its own expectation. */
   public static Opening ofStep(String expected, String got, Finding failure) {
     List<Row> rows = List.of(new Row("expected", expected), new Row("got", got));
-    return new Opening("", rows, "", valueOf(failure));
+    return new Opening("", rows, "", valueOf(failure), false);
   }
 
-  /** Returns this opening with one more row. */
-  public Opening and(Row row) {
-    return new Opening(
-        sentence, Stream.concat(rows.stream(), Stream.of(row)).toList(), finding, values);
+  public Opening disputed() {
+    return new Opening(sentence, rows, finding, values, true);
   }
 
   private static List<Long> valueOf(Finding finding) {

@@ -44,6 +44,9 @@ public final class SpaceTimeDiagram {
   /** The distance between messages that take no time and are sent at the same time. */
   private static final int PLACE = 10;
 
+  /** How far short of its receiver's line a message ends if it was not delivered. */
+  private static final int SHORT = 16;
+
   private static final int WIDTH = 860;
   private static final int RIGHT = 30;
 
@@ -294,7 +297,7 @@ public final class SpaceTimeDiagram {
     if (message.isDelivered()) {
       line("sent", fromX, fromY, toX + (fromX < toX ? -5 : 5), toY);
     } else {
-      int endX = fromX + (toX - fromX) * 3 / 5;
+      int endX = toX - Integer.signum(toX - fromX) * SHORT;
       int endY = fromY + (toY - fromY) * 3 / 5;
       line("lost", fromX, fromY, endX, endY);
       svg.append(

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
  * Zeller and Hildebrandt's <em>ddmin</em>: removes from a list the elements that a failure does not
  * need, first in large pieces, then in smaller ones.
  */
-final class DeltaDebugging {
+public final class DeltaDebugging {
   private DeltaDebugging() {}
 
   /**
@@ -16,7 +16,7 @@ final class DeltaDebugging {
    *
    * @param items a list that fails
    */
-  static <T> List<T> minimize(List<T> items, Predicate<List<T>> fails) {
+  public static <T> List<T> minimize(List<T> items, Predicate<List<T>> fails) {
     if (items.isEmpty() || fails.test(List.of())) {
       return List.of();
     }

@@ -1,6 +1,7 @@
 package glomers.workbench.trace;
 
 import glomers.workbench.finding.Finding;
+import glomers.workbench.run.Timeouts;
 import glomers.workbench.trace.EffectRecorder.Execution;
 import glomers.workbench.trace.Event.Kind;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ final class KeyEventSelector {
   private final Optional<LostValue> loss;
   final Optional<RetryRound> round;
   final Optional<StormLap> lap;
+  Optional<Execution> unanswered = Optional.empty(); // a handler that left its client waiting
   private final boolean isMarked;
   private final Map<Execution, Selection> selections = new LinkedHashMap<>();
   private final Set<Integer> keyEffectIds = new LinkedHashSet<>();
@@ -49,7 +51,7 @@ final class KeyEventSelector {
    * Selects the events of a run.
    *
    * @param missedRelay the result of {@link DecisiveLineFinder#findMissedRelay}
-   * @param duplicate the finding of a read that lists a value twice
+   * @param ofClient the finding of a read that lists a value twice, or of a missing reply
    */
   KeyEventSelector(
       EffectRecorder run,
@@ -58,7 +60,7 @@ final class KeyEventSelector {
       Optional<Effect> missedRelay,
       Optional<RetryRound> round,
       Optional<StormLap> lap,
-      Optional<Finding> duplicate) {
+      Optional<Finding> ofClient) {
     this.run = run;
     this.lap = lap;
     this.round = round;
@@ -78,7 +80,7 @@ final class KeyEventSelector {
       add(cause.get(), true);
     }
     loss.ifPresent(lost -> followValue(lost, missedRelay));
-    duplicate.filter(any -> loss.isEmpty() && !isSequence()).ifPresent(this::followDuplicate);
+    ofClient.filter(any -> loss.isEmpty() && !isSequence()).ifPresent(this::followClient);
     List<Execution> selected = List.copyOf(selections.keySet());
     if (decisive.filter(candidate -> candidate.event.kind() == Kind.REPLY).isPresent()) {
       cause
@@ -129,9 +131,47 @@ final class KeyEventSelector {
     return records.isEmpty() ? "" : ", and " + Descriptions.unsynced(records);
   }
 
+  private void followClient(Finding finding) {
+    if (finding.subject() instanceof Finding.Reads reads && reads.repeated().isPresent()) {
+      followDuplicate(finding, reads.repeated().orElseThrow());
+    } else if (!isMarked) {
+      unanswered = first(-1, this::leavesClientWaiting);
+      unanswered.ifPresent(this::followRequest);
+    }
+  }
+
+  /** A reply may be deferred, so this also selects the events in which it could have been sent. */
+  private void followRequest(Execution handler) {
+    add(handler, true, "");
+    first(handler.event.id(), it -> causingSend(it).filter(handler.effects::contains).isPresent())
+        .ifPresent(peer -> add(peer, true, ""));
+    last(whileClientWaits(handler).toList(), it -> it.method != null && isFromPeer(it))
+        .ifPresent(chance -> add(chance, true, ""));
+  }
+
+  /** Returns the events of a handler's node, from its own until its client gives up. */
+  private Stream<Execution> whileClientWaits(Execution handler) {
+    return run.executions().stream()
+        .skip(handler.event.id())
+        .takeWhile(it -> it.event.time() < handler.event.time() + Timeouts.MAELSTROM.answerNanos())
+        .filter(it -> isOnNode(it, handler.event.node()));
+  }
+
+  /** Whether a handler returns, and its client gets no reply in time although the node is up. */
+  private boolean leavesClientWaiting(Execution handler) {
+    String client = handler.event.peer();
+    Predicate<Effect> isReply = it -> it.is(Action.Send.class) && it.packet().dest().equals(client);
+    return Descriptions.isClient(client)
+        && handler.end.isKnown()
+        && !handler.has(Action.Throw.class)
+        && !handler.has(Action.ThreadStep.class)
+        && whileClientWaits(handler)
+            .noneMatch(
+                it -> it.event.kind() == Kind.CRASH || it.effects.stream().anyMatch(isReply));
+  }
+
   /** Selects the line that stored a value for the second time, and the line that did so first. */
-  private void followDuplicate(Finding finding) {
-    long value = ((Finding.Reads) finding.subject()).repeated().orElseThrow();
+  private void followDuplicate(Finding finding, long value) {
     LostValue counted = new LostValue(value, List.of(), new TreeSet<>());
     List<Effect> stores =
         run.effects().stream()

@@ -81,7 +81,9 @@ final class RowBuilder {
       ending = execution.method == null ? "none of the program's code runs" : NO_CHANGE;
     }
     boolean hasRow = end.isKnown() && rows.stream().anyMatch(row -> row.location().equals(end));
-    if (!ending.isEmpty() && (!hasRow || takesCaseAt(end))) {
+    if (selector.unanswered.equals(Optional.of(execution))) {
+      rows.add(new Row(end, "returns without replying to the client", List.of(), Rank.KEY, false));
+    } else if (!ending.isEmpty() && (!hasRow || takesCaseAt(end))) {
       rows.add(new Row(end, ending, List.of(), Rank.VALUE, false));
     }
     return rows;

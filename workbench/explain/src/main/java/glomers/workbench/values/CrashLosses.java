@@ -9,6 +9,7 @@ import glomers.workbench.network.Crashes;
 import glomers.workbench.network.InjectedFault;
 import glomers.workbench.text.Printable;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -165,5 +166,27 @@ record CrashLosses(Question question, Calls calls, Dissemination dissemination, 
                     Fact.of(
                         "%s crashed at %s (%s)."
                             .formatted(node, seconds(crash.begin()), crash.name()))));
+  }
+
+  /**
+   * Places a fact about the senders' silence behind the crashes that may explain it. A message may
+   * be recorded after the crash of its sender.
+   *
+   * @param lastSent the time of each sender's last message
+   * @param patience how long after the last message another try may still have been due
+   */
+  Fact afterCrashes(Map<String, Long> lastSent, long patience, Fact silence) {
+    long last = Collections.max(lastSent.values());
+    return lastSent.entrySet().stream()
+        .flatMap(it ->
+            dissemination
+                .takenBy(it.getKey())
+                .or(() -> crashes.afterSending(it.getKey(), it.getValue()))
+                .stream())
+        .map(InjectedFault::begin)
+        .max(Long::compare)
+        .<Fact>map(time ->
+            new Fact.Timed(time - last > patience ? last : Math.max(time + 2, last), silence))
+        .orElse(silence);
   }
 }

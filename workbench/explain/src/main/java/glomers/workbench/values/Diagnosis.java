@@ -263,16 +263,18 @@ final class Diagnosis {
           Series.of(stoppers, "and") + " kept %2$s from %1$s, and nobody sent it again%3$s", nodes);
     }
     suspects.addAll(allStopped ? senders : List.of());
+    Map<String, Long> latest = new LinkedHashMap<>();
+    all.forEach(it -> latest.merge(it.last().src(), it.last().sent(), Math::max));
+    if (allStopped && !unseen) {
+      latest.forEach((sender, time) -> crashLosses.since(sender, time).ifPresent(facts::add));
+    }
     if (isGivenUp) {
-      facts.add(
+      Fact silence =
           wasRetried
               ? Fact.of("Nobody sent it to " + names(nodes) + question.since(last.sent()) + ".")
-              : Fact.notSentAgain(nodes, question));
-    }
-    if (allStopped && !unseen) {
-      Map<String, Long> latest = new LinkedHashMap<>();
-      all.forEach(it -> latest.merge(it.last().src(), it.last().sent(), Math::max));
-      latest.forEach((sender, time) -> crashLosses.since(sender, time).ifPresent(facts::add));
+              : Fact.notSentAgain(nodes, question);
+      long patience = wasRetried ? last.sent() - first.getFirst().sent() : Long.MAX_VALUE;
+      facts.add(crashLosses.afterCrashes(latest, patience, silence));
     }
   }
 
@@ -383,8 +385,9 @@ final class Diagnosis {
     say(OmittedZero.SENTENCE);
     facts.add(Fact.sent(last));
     if (last.lostBy().isPresent() && isHeard(last.src())) {
-      facts.add(Fact.notSentAgain(List.of(last.dest()), question));
       crashLosses.since(last.src(), last.sent()).ifPresent(facts::add);
+      Fact silence = Fact.notSentAgain(List.of(last.dest()), question);
+      facts.add(crashLosses.afterCrashes(Map.of(last.src(), last.sent()), Long.MAX_VALUE, silence));
     }
   }
 

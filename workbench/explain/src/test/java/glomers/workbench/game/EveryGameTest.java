@@ -137,7 +137,8 @@ class EveryGameTest {
 
   private static Position play(Supplier<NodeProgram> program, Exploration like, String moves) {
     Rules rules = Rules.free(like.rules().nodes(), Topology.GRID);
-    return Game.play(program, List.of(), rules, Move.parseAll(moves)).position();
+    return Game.play(new Setup(program, List.of(), rules), Move.parseAll(moves), _ -> {})
+        .position();
   }
 
   /**

@@ -11,6 +11,7 @@ import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.Source;
 import glomers.workbench.scenario.Topology;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -334,7 +335,10 @@ class GameTest {
 
     assertThat(play("gossips", "give n0").possible()).contains("wait long");
     assertThat(
-            Game.play(program, List.of("gossips"), drops, Move.parseAll("give n0"))
+            Game.play(
+                    new Setup(program, List.of("gossips"), drops),
+                    Move.parseAll("give n0"),
+                    _ -> {})
                 .position()
                 .possible())
         .contains("wait")
@@ -345,7 +349,11 @@ class GameTest {
   void a_smaller_cluster_has_no_moves_for_the_other_nodes() {
     Rules two = Rules.free(2, Topology.LINE);
     Position position =
-        Game.play(program, List.of("none"), two, Move.parseAll("give n0; cut n0-n2")).position();
+        Game.play(
+                new Setup(program, List.of("none"), two),
+                Move.parseAll("give n0; cut n0-n2"),
+                _ -> {})
+            .position();
     assertThat(titles(position)).endsWith("Skipped, because this game has only 2 nodes");
     assertThat(position.flight()).extracting(Position.InFlight::name).containsExactly("n0-n1");
     assertThat(position.possible()).contains("cut n0-n1").noneMatch(move -> move.contains("n2"));
@@ -407,8 +415,24 @@ class GameTest {
     assertThat(Move.parse(text)).isEmpty();
   }
 
+  @Test
+  void a_listener_gets_the_rows_of_each_move_before_the_next_one_is_played() {
+    List<String> latest = new ArrayList<>();
+
+    Game.play(
+        new Setup(program, List.of("none"), Rules.FREE),
+        Move.parseAll("give n0; drop n0-n1; end"),
+        rows -> latest.add(rows.getLast().title()));
+
+    assertThat(latest)
+        .hasSize(3)
+        .startsWith("A client gives 101 to n0")
+        .endsWith("A client reads n2");
+  }
+
   private static Position play(String habit, String moves) {
-    return Game.play(program, List.of(habit), Rules.FREE, Move.parseAll(moves)).position();
+    return Game.play(new Setup(program, List.of(habit), Rules.FREE), Move.parseAll(moves), _ -> {})
+        .position();
   }
 
   private static String reasons(Position end) {

@@ -63,18 +63,18 @@ class WinsTest {
       assertThat(end.hasResult(Result.WON) && isAsTold(number, end)).as(Move.join(moves)).isTrue();
       assertThat(result(cure, moves)).as(Move.join(moves)).isEqualTo(Result.NOT_WON);
     }
-    wins.stream().limit(MAX_EXPLAINED).forEach(moves -> assertDecidingMoves(setup, moves));
+    wins.stream().limit(MAX_EXPLAINED).forEach(moves -> assertShorterWin(setup, moves));
   }
 
-  private static void assertDecidingMoves(Setup setup, List<Move> moves) {
+  private static void assertShorterWin(Setup setup, List<Move> moves) {
     List<Move> ended = with(moves, Move.parse("end").orElseThrow());
-    Game game = Game.play(setup.program(), setup.args(), setup.rules(), ended);
+    Game game = Game.play(setup, ended, _ -> {});
     Cause cause = Cause.of(game, Optional::empty).orElseThrow();
-    List<Move> deciding = cause.moves().stream().map(moves::get).toList();
-
-    assertThat(play(setup, deciding).hasResult(Result.WON)).as(Move.join(moves)).isTrue();
-    for (int left = 0; left < deciding.size(); left++) {
-      List<Move> fewer = new ArrayList<>(deciding);
+    List<Move> shorter = new ShorterWin(game).find().orElse(ended);
+    assertThat(ended).containsSubsequence(shorter).endsWith(shorter.getLast());
+    assertThat(result(setup, shorter)).as(Move.join(moves)).isEqualTo(Result.WON);
+    for (int left = 0; left < shorter.size() - 1; left++) {
+      List<Move> fewer = new ArrayList<>(shorter);
       fewer.remove(left);
       assertThat(result(setup, fewer)).as(Move.join(fewer)).isNotEqualTo(Result.WON);
     }
@@ -173,7 +173,7 @@ class WinsTest {
 
   private static Position play(Setup setup, List<Move> moves) {
     Move end = Move.parse("end").orElseThrow();
-    return Game.play(setup.program(), setup.args(), setup.rules(), with(moves, end)).position();
+    return Game.play(setup, with(moves, end), _ -> {}).position();
   }
 
   /** Plays a game without describing its events, which would take most of the time. */

@@ -84,6 +84,7 @@ public final class Climb {
       throws IOException, InterruptedException {
     List<StepReport> reports = new ArrayList<>();
     Set<FindingKind> remarked = new HashSet<>();
+    int omitted = 0; // seeds
     for (Step step : ladder.steps()) {
       listener.begins(step);
       StepReport report =
@@ -91,6 +92,10 @@ public final class Climb {
               ? new StepReport(step, new StepResult.Skipped(), 0)
               : report(step, subject, trial)
                   .withoutRemarks(finding -> !remarked.add(finding.what()));
+      omitted += report.omittedSeeds();
+      if (step.equals(ladder.steps().getLast())) {
+        report = report.withSeeds(ladder.seeds(), omitted);
+      }
       reports.add(report);
       files.keepReplay(report, subject.program().args());
       listener.ended(report);

@@ -260,7 +260,7 @@ class LadderTest {
   }
 
   private static StepFailure failureOf(FindingKind kind, Optional<StepFailure.Simulated> run) {
-    var context = new StepFailure.Context(false, false, false, false);
+    var context = new StepFailure.Context(false, false, false, false, false);
     return new StepFailure(
         kind, kind, context, "", new Got(""), List.of(), 0, "", Optional.empty(), run);
   }

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine.Help.Ansi;
 
 @Tag("golden")
 class RaceCheckTest {
@@ -74,14 +73,9 @@ class RaceCheckTest {
     assertGolden(
         "map-without-lock", text(last).replaceFirst("learn .* --once", "learn DIR --once"));
 
-    String onlyOneClient =
-        "This step goes beyond challenge 3a, in which a single client sends one request at a time.";
-    assertThat(new LadderText(Ladder.to(Challenge.C3A), Ansi.OFF).explanation(last))
-        .map(String::strip)
-        .contains(onlyOneClient);
     assertThat(last.step().whyOptional(failure(last)))
-        .as("what --json says")
-        .contains(onlyOneClient);
+        .as("a timer takes part in the race")
+        .isEmpty();
   }
 
   @Test

@@ -88,7 +88,9 @@ public final class MalformedLines {
     return "line " + number + " of " + node + "'s STDOUT";
   }
 
+  /** Puts a line in quotes, unless its braces already set it apart from the sentence. */
   static String quoted(byte[] line) {
-    return Printable.text(line, QUOTED_BYTES).stripTrailing();
+    String text = Printable.text(line, QUOTED_BYTES).stripTrailing();
+    return text.isEmpty() || text.startsWith("{") ? text : '"' + text + '"';
   }
 }

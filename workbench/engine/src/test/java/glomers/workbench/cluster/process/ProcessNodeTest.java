@@ -49,9 +49,9 @@ class ProcessNodeTest {
     assertThat(failures)
         .containsExactly(
             "line-too-long: line 1 of n0's STDOUT is longer than 64 KiB, the limit for this many"
-                + " nodes. It begins: "
+                + " nodes. It begins: \""
                 + "1".repeat(160)
-                + "...");
+                + "...\"");
   }
 
   @Test
@@ -66,7 +66,7 @@ class ProcessNodeTest {
   @CsvSource(
       textBlock =
           """
-          printf '\\n\\n12:00 [info] Starting\\n'; sleep 600, '1 of n0''s STDOUT is empty. The output continues with: 12:00 [info] Starting'
+          printf '\\n\\n12:00 [info] Starting\\n'; sleep 600, '1 of n0''s STDOUT is empty. The output continues with: "12:00 [info] Starting"'
           echo; sleep 600, 1 of n0's STDOUT is empty.
           printf '\\n', 1 of n0's STDOUT is empty.
           """)

@@ -4,7 +4,9 @@ import glomers.workbench.finding.Phrases;
 import glomers.workbench.finding.SourceLocation;
 import glomers.workbench.instrumentation.Site;
 import glomers.workbench.program.SourceLines;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,15 +21,14 @@ import java.util.stream.Stream;
  * other. Immutable.
  *
  * @param write the access that writes the state; if both write, the one with the lower line number
- * @param sharing the kind of caller that causes the race, such as timers. If several kinds cause
- *     races on the same field, this is the kind declared first in {@link Sharing}
+ * @param sharings the kinds of callers that cause races on the field, such as timers
  * @param sites the locations of all racing accesses to the field
  */
 record RaceCandidate(
     NamedState state,
     RecordedAccess write,
     RecordedAccess other,
-    Sharing sharing,
+    Set<Sharing> sharings,
     SortedSet<SourceLocation> sites) {
   private static final Comparator<SourceLocation> BY_LINE =
       Comparator.comparing(SourceLocation::file).thenComparing(SourceLocation::line);
@@ -35,30 +36,29 @@ record RaceCandidate(
   static RaceCandidate of(NamedState state, RecordedAccess first, RecordedAccess second) {
     boolean isFirstTheWrite =
         first.writes() && (!second.writes() || first.location().line() <= second.location().line());
-    Sharing sharing =
-        first.thread().sharing.compareTo(second.thread().sharing) > 0
-            ? first.thread().sharing
-            : second.thread().sharing;
+    Set<Sharing> later =
+        Set.of(Collections.max(List.of(first.thread().sharing, second.thread().sharing)));
     SortedSet<SourceLocation> sites = new TreeSet<>(BY_LINE);
     sites.add(first.location());
     sites.add(second.location());
     return new RaceCandidate(
-        state, isFirstTheWrite ? first : second, isFirstTheWrite ? second : first, sharing, sites);
+        state, isFirstTheWrite ? first : second, isFirstTheWrite ? second : first, later, sites);
   }
 
   /**
    * Merges two candidates for the same field, keeping the pair of accesses that is easier to
-   * understand. The result has all their sites, and the lesser of their {@link Sharing} values.
+   * understand. The result has all their sites and {@link Sharing} values.
    */
   RaceCandidate merge(RaceCandidate later) {
     RaceCandidate clearer = later.clarity() > clarity() ? later : this;
-    Sharing earliest = sharing.compareTo(later.sharing) <= 0 ? sharing : later.sharing;
+    Set<Sharing> both = EnumSet.copyOf(sharings);
+    both.addAll(later.sharings);
     SortedSet<SourceLocation> all = sites;
     if (!sites.containsAll(later.sites)) {
       all = new TreeSet<>(sites);
       all.addAll(later.sites);
     }
-    return new RaceCandidate(clearer.state, clearer.write, clearer.other, earliest, all);
+    return new RaceCandidate(clearer.state, clearer.write, clearer.other, both, all);
   }
 
   /** Scores how clearly this pair of accesses shows the race to the user. Higher is clearer. */
@@ -135,7 +135,7 @@ record RaceCandidate(
             .toList();
     if (!kept.isEmpty()) {
       String text = "a thread finishes without releasing the lock taken at " + kept.get(0);
-      return new Race(sharing, text, kept, kept, source.quote(kept), true);
+      return new Race(sharings, text, kept, kept, source.quote(kept), true);
     }
     Set<SourceLocation> named = new LinkedHashSet<>(List.of(state.field().location()));
     named.addAll(accesses());
@@ -143,7 +143,7 @@ record RaceCandidate(
     otherAccesses().forEach(named::add);
     named.removeIf(location -> !location.isKnown());
     return new Race(
-        sharing, text(), List.copyOf(named), accesses(), source.quote(accesses()), false);
+        sharings, text(), List.copyOf(named), accesses(), source.quote(accesses()), false);
   }
 
   /**

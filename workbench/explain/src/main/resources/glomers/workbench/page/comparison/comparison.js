@@ -5,7 +5,7 @@
 //   programs   {label, idea (empty for the user's), args, isOurs, notWrittenFor, before, file, newer, lines, changes}; notWrittenFor names the scenarios in which it
 //              does not count; before is the index of the program that it is compared with, or -1; changes say how its lines differ from those of
 //              ours, and of the user's previous program, in its language, by index; split.js describes a line and a change; without source, the
-//              last four are missing, and whyNoCode says why
+//              last four are missing, and whyNoCode says why; learn is the command that tests a Java program of the user step by step
 //   panes      the indices of the two programs whose code is shown first
 //   aimsAtTargets  whether a program is written for a challenge with targets
 //   scenarios  {name, heading, settings, seed, targets, runs, journeys}; heading is the two lines above its column, or null for a single scenario;
@@ -28,6 +28,11 @@ import { sameValue } from "glomers/samevalue";
 const data = JSON.parse(document.getElementById("data").textContent);
 const names = data.programs.map((program) => program.label);
 
+/** Whether a program has an invalid run that counts. */
+function fails({ notWrittenFor }, p) {
+  return data.scenarios.some(({ name, runs, isSwept }) => !notWrittenFor.includes(name) && (runs[p].results["valid?"] === false || (isSwept && data.sweeps[p].valid < data.sweeps[p].runs)));
+}
+
 function heading(sections) {
   const [type, word] = verdictOf(data["valid?"]);
   return h(
@@ -36,6 +41,7 @@ function heading(sections) {
     h("h1", {}, `${list(names, Infinity)}, compared`),
     h("p", { class: `verdict ${type}` }, h("span", { class: "badge" }, word), h("span", { class: "said" }, data.text)),
     data.notes.map((note) => h("p", { class: "uncounted" }, note)),
+    data.programs.filter((program, p) => program.learn && fails(program, p)).map(({ learn }) => commandLine(learn, "To look for the line with the mistake")),
     h("nav", { class: "controls", "aria-label": "Sections" }, sections.map((section) => h("a", { href: `#${section.id}` }, section.querySelector("h2").textContent))),
   );
 }

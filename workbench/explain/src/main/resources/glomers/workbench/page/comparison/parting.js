@@ -57,6 +57,12 @@ export function part(one, other) {
   return { alike, first: null };
 }
 
+/** How many of a value's messages two runs have in common until they part; Infinity if they never do. */
+export function alikeFor(one, other, value) {
+  const { alike, first } = part(sends(one, value), sends(other, value));
+  return first === null ? Infinity : alike.length;
+}
+
 function isLater(message, other) {
   return message.sent > other.sent + LATER;
 }

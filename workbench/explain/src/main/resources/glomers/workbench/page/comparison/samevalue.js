@@ -5,7 +5,7 @@ import { count, scenarioName, seconds } from "glomers/format";
 import { legendOf } from "glomers/chart";
 import { choose } from "glomers/choose";
 import { eventsOf, Steps } from "glomers/events";
-import { sentences } from "glomers/parting";
+import { alikeFor, sentences } from "glomers/parting";
 import { Rows } from "glomers/rows";
 import { Run } from "glomers/run";
 import { LEGEND } from "glomers/marks";
@@ -64,7 +64,11 @@ export function sameValue({ programs, scenarios, detour, "valid?": valid }) {
     pickValue.replaceChildren(...values.map((value) => h("option", { value, selected: value === chosen.value }, `${value}${fates(names, runs, value)}`)));
     intro.textContent = scenario.intro ?? "";
     faults.textContent = haveSameFaults(runs) ? "" : whyFaultsDiffer(runs);
-    parts.replaceChildren(...pairs.map((pair) => h("li", {}, sentences(pair.map((r) => names[r]), pair.map((r) => runs[r]), chosen.value).join(" "))));
+    // A program of the user is compared with the valid one that stays alike for longest, because that one shares its harmless choices.
+    const valid = d3.range(runs.length).filter((r) => programs[r].isOurs && (scenario.runs?.[r].results["valid?"] ?? runs[r].values.fate(chosen.value) !== "missing") === true);
+    const closest = (own, ours) => (valid.length === 0 ? ours : d3.greatest([...valid.filter((r) => r === ours), ...valid], (r) => alikeFor(runs[own], runs[r], chosen.value)));
+    const compared = pairs.map(([one, other]) => (programs[one].isOurs === programs[other].isOurs ? [one, other] : programs[one].isOurs ? [closest(other, one), other] : [one, closest(one, other)]));
+    parts.replaceChildren(...d3.groups(compared, String).map(([, [pair]]) => h("li", {}, sentences(pair.map((r) => names[r]), pair.map((r) => runs[r]), chosen.value).join(" "))));
     draw(runs);
   }
 

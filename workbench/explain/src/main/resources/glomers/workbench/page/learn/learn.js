@@ -4,7 +4,8 @@
 //   format     the version of this format: 1
 //   name       the program; challenge is the one that it climbs to
 //   climbs     how many climbs there were
-//   climbing   how many steps have passed in the next climb, which is under way and takes long; missing if there is none
+//   climbing   how many steps have passed in the next climb, which is under way; missing if there is none
+//   abandoned  true if learn has stopped during that climb
 //   steps      what `learn --json` prints of each step
 //   broken     why there was no climb: the lines of the compiler; missing if there was one
 //   task       what the step that did not pass asks for; edit is the file to edit; missing if no step failed
@@ -30,7 +31,7 @@ import { inside } from "glomers/trace";
  * @typedef {{name: string, address: string}} Successor
  * @typedef {{message: string, command: string}} Remark
  * @typedef {{settings: string, rows: string[][], notes: string[]}} Costs
- * @typedef {{name: string, challenge: string, climbs: number, climbing?: number, steps: Step[], broken?: string[], task?: string, edit?: string, optional?: string, got?: string, source?: Excerpt[],
+ * @typedef {{name: string, challenge: string, climbs: number, climbing?: number, abandoned?: boolean, steps: Step[], broken?: string[], task?: string, edit?: string, optional?: string, got?: string, source?: Excerpt[],
  *     run?: object, trace?: import("glomers/trace").Trace, costs?: Costs, next?: string[], remark?: Remark, successor?: Successor}} Climb
  * @typedef {(HTMLElement|null)[]} Elements
  */
@@ -41,8 +42,8 @@ import { inside } from "glomers/trace";
  * @type {[(climb: Climb) => unknown[], (...data: any[]) => Elements][]}
  */
 const PIECES = [
-  [({ name, challenge, steps, broken }) => [name, challenge, steps.map(({ status }) => status), broken !== undefined], heading],
-  [({ climbs, climbing, successor }) => [climbs, climbing, successor], state],
+  [({ name, challenge, steps, broken, climbing, abandoned }) => [name, challenge, steps.map(({ status }) => status), broken !== undefined, abandoned ? "Stopped" : climbing !== undefined && "Testing"], heading],
+  [(climb) => [climb.climbs, climb.climbing, climb.successor, climb.abandoned, hasResult(climb)], state],
   [({ steps }) => [steps.map(({ id, sentence, status, remarks }) => ({ id, sentence, status, remarks }))], ladder],
   [({ broken }) => [broken], compiler],
   [(climb) => [stopped(climb)?.sentence, toldOf(climb)], failure],
@@ -62,8 +63,15 @@ const places = PIECES.map(() => h("div", { class: "piece" }));
 const drawn = [];
 document.getElementById("page")?.append(...places);
 
-/** @param {Climb} climb */
-function show(climb) {
+/** @type {Climb | undefined} */
+let result;
+
+const hasResult = (/** @type {Climb} */ { broken, steps }) => broken !== undefined || steps[0].status !== "not reached";
+
+/** A process that has just started has no result, so during its first climb, the page keeps the one that it shows. @param {Climb} news */
+function show(news) {
+  result = hasResult(news) || news.climbing === undefined ? news : (result ?? news);
+  const climb = { ...result, climbing: news.climbing, abandoned: news.abandoned };
   PIECES.forEach(([choose, draw], i) => {
     const data = choose(climb);
     const text = JSON.stringify(data);
@@ -72,6 +80,7 @@ function show(climb) {
       places[i].replaceChildren(...draw(...data).filter((element) => element !== null));
     }
   });
+  places.slice(2).forEach((place) => place.classList.toggle("outdated", climb.climbing !== undefined));
   document.documentElement.dataset.ready = "true";
 }
 
@@ -83,8 +92,9 @@ follow((climb) => show(/** @type {Climb} */ (climb)));
  * @param {string} challenge
  * @param {Step["status"][]} statuses
  * @param {boolean} isBroken
+ * @param {string|false} unfinished the word that replaces an outdated verdict
  */
-function heading(name, challenge, statuses, isBroken) {
+function heading(name, challenge, statuses, isBroken, unfinished) {
   const passed = statuses.filter((status) => status === "passes").length;
   const skipped = statuses.filter((status) => status === "skipped").length;
   const next = passed + skipped + 1;
@@ -99,8 +109,8 @@ function heading(name, challenge, statuses, isBroken) {
     h(
       "header",
       { id: "climb" },
-      h("h1", { class: `verdict ${type}` }, h("span", { class: "badge" }, word), h("span", {}, `${name}: ${passed} of ${statuses.length} steps passed for challenge ${challenge}`)),
-      h("progress", { max: statuses.length, value: passed, "aria-label": "steps that pass" }),
+      h("h1", { class: `verdict ${unfinished ? "" : type}` }, h("span", { class: "badge" }, unfinished || word), h("span", {}, `${name}: ${unfinished ? "" : `${passed} of ${statuses.length} steps passed for `}challenge ${challenge}`)),
+      h("progress", { max: statuses.length, value: unfinished ? 0 : passed, "aria-label": "steps that pass" }),
     ),
   ];
 }
@@ -109,12 +119,15 @@ function heading(name, challenge, statuses, isBroken) {
  * @param {number} climbs
  * @param {number} [climbing]
  * @param {Successor} [successor]
+ * @param {boolean} [isAbandoned]
+ * @param {boolean} [isOutdated]
  */
-function state(climbs, climbing, successor) {
+function state(climbs, climbing, successor, isAbandoned, isOutdated) {
   if (successor !== undefined) {
     return [h("p", { class: "climbs", role: "status" }, "You have gone on to ", h("a", { href: successor.address }, successor.name), ", which has its own page.")];
   }
-  const text = climbing === undefined ? `Attempt ${climbs}. This page updates itself while "glomers learn" is running.` : `Attempt ${climbs + 1} is running: ${count(climbing, "step")} passed so far.`;
+  const next = isAbandoned ? `"glomers learn" has stopped during attempt ${climbs + 1}.` : `Attempt ${climbs + 1} is running${climbing ? `: ${count(climbing, "step")} passed so far` : ""}.`;
+  const text = climbing === undefined ? `Attempt ${climbs}. This page updates itself while "glomers learn" is running.` : `${next}${isOutdated ? ` The result below is from attempt ${climbs}.` : ""}`;
   return [h("p", { class: "hint climbs", role: "status" }, text)];
 }
 

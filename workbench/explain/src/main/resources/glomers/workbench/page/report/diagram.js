@@ -55,8 +55,10 @@ export function diagram(run, selection) {
     if (toScale) {
       zoomable(drawn.svg, run, drawn.scale, (window) => selection.set({ window }));
     }
-    note.textContent = noteOf(run, chosen, wanted, selection);
+    note.textContent = crossing(run, chosen) + noteOf(run, chosen, wanted, selection);
+    const focused = pages.querySelector(":focus")?.id;
     pages.replaceChildren(...pageButtons(chosen, wanted, turnTo));
+    (focused && (document.getElementById(focused) ?? pages.firstChild))?.focus({ preventScroll: true });
   };
   const turnTo = (first) => {
     skip = first;
@@ -83,6 +85,13 @@ export function diagram(run, selection) {
   return element;
 }
 
+/** Says why a message passed through a cut link. Only Maelstrom allows that, because it records a partition's times before it has acted. */
+function crossing({ messages: m, faults, nodes }, { messages }) {
+  const crosses = (i) => m.isDelivered(i) && faults.some(({ begin, end, links }) => begin < m.sent(i) && m.arrived(i) < end && links.some(([from, to]) => from === m.src(i) && to === m.dest(i)));
+  const i = messages.find(crosses);
+  return i === undefined ? "" : `A message from ${nodes[m.src(i)]} to ${nodes[m.dest(i)]} crosses the partition, because Maelstrom needs a moment to cut or heal the links. `;
+}
+
 /** What the diagram leaves out. */
 function noteOf(run, { messages, matching, repeats, stretch, allReplies, optionalReplies }, { skip, node, type }, selection) {
   const more = d3.sum(repeats, (alike) => alike.count);
@@ -98,7 +107,7 @@ function noteOf(run, { messages, matching, repeats, stretch, allReplies, optiona
 }
 
 function pageButtons({ messages, matching }, wanted, turnTo) {
-  const button = (text, skip) => h("button", { type: "button", click: () => turnTo(skip) }, text);
+  const button = (text, skip) => h("button", { type: "button", id: skip < wanted.skip ? "previous-page" : "next-page", click: () => turnTo(skip) }, text);
   return [
     wanted.skip > 0 ? button(`Previous ${MOST_MESSAGES}`, Math.max(0, wanted.skip - MOST_MESSAGES)) : null,
     wanted.skip + messages.length < matching ? button(`Next ${Math.min(MOST_MESSAGES, matching - wanted.skip - messages.length)}`, wanted.skip + messages.length) : null,

@@ -52,7 +52,7 @@ function faultList(run, selection) {
     h(
       "ol",
       {},
-      run.faults.map((fault) =>
+      d3.sort(run.faults, ({ begin }) => begin).map((fault) =>
         h("li", {}, describe(fault).join("; "), " ", h("button", { type: "button", click: () => selection.set({ value: null, window: around(fault) }) }, "Show")),
       ),
     ),

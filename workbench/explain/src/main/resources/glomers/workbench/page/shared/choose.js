@@ -145,6 +145,6 @@ function faultsOf(run, value, messages, operations, stretch) {
     from = Math.max(from, Math.min(run.values.begun(value), run.messages.sent(messages[0])));
     to = Math.min(to, Math.max(...messages.map((i) => run.afterPauses(run.messages.dest(i), run.messages.lastTime(i)))));
   }
-  const took = ({ begin, down }) => value !== null && stretch[0] <= begin && begin <= stretch[1] && down.some((n) => run.values.held(n, value).some(([, until]) => until === begin));
+  const took = (fault) => value !== null && stretch[0] <= fault.begin && fault.begin <= stretch[1] && run.tookValue(fault, value);
   return d3.range(run.faults.length).filter((f) => (run.faults[f].begin <= to && run.faults[f].end >= from) || took(run.faults[f])).slice(0, MOST_FAULTS);
 }

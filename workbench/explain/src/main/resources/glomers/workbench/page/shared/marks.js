@@ -4,8 +4,8 @@ import { faultLines, messageLines, operationText } from "glomers/words";
 import { tooltip } from "glomers/dom";
 import { soon } from "glomers/parts";
 
-/** Where a message that did not arrive ends: between the lanes, as far from its sender's. */
-const DIED = 0.62;
+/** A message that did not arrive ends just short of its receiver's lane: by so many lanes, but at most by so many pixels. */
+const SHORT = { lanes: 0.28, pixels: 22 };
 const SVG = "http://www.w3.org/2000/svg";
 const HEAD = 7;
 /** How far arrows sag, in pixels: those of lost messages, and those that would cover another one from the same place. */
@@ -37,12 +37,13 @@ export function arrows(group, run, { messages, value }, toScale, place) {
   const directions = new Map(); // how many arrows were drawn from a place in a direction
   const draw = (i, at) => {
     const { x1, y1, x2, y2 } = place(i);
-    const x = fate(i) === "delivered" ? x2 : x1 + (x2 - x1) * DIED;
+    const lanes = Math.abs(m.dest(i) - m.src(i)) || 1;
+    const x = fate(i) === "delivered" ? x2 : x2 - Math.sign(x2 - x1) * Math.min(SHORT.pixels, (SHORT.lanes * Math.abs(x2 - x1)) / lanes);
     const isLost = fate(i) === "lost";
     const direction = [x1, y1, Math.sign(x2 - x1), isLost || Math.round((100 * (y2 - y1)) / Math.abs(x2 - x1))].join();
     const before = directions.get(direction) ?? 0;
     directions.set(direction, before + 1);
-    const sag = SAG * (isLost ? 1 + (before % 3) : before % 4);
+    const sag = SAG * (isLost ? Math.min(lanes, 2) + (before % 3) : before % 4);
     const [middle, low] = [(x1 + x) / 2, (y1 + y2) / 2 + 2 * sag];
     const line = (type) => (sag === 0 ? make("line", { class: type, x1, y1, x2: x, y2 }) : make("path", { class: type, d: `M${x1} ${y1}Q${middle} ${low} ${x} ${y2}` }));
     const label = messageLines(run, i).join("; ");

@@ -130,6 +130,11 @@ export class Run {
     return values.held(node, operations.value(i)).find(([from]) => begin < from && from <= end)?.[0] ?? begin;
   }
 
+  /** Whether a fault is a crash in which a node lost a value. */
+  tookValue({ begin, down }, value) {
+    return down.some((n) => this.values.held(n, value).some(([, until]) => until === begin));
+  }
+
   /** The crash that interrupted a handler at a time, and took a node down; undefined if there is none. */
   crashInHandler(node, time) {
     return this.faults.find(({ inHandler, begin, down }) => inHandler && begin === time && down.includes(node));

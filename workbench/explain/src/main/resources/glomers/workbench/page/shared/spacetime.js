@@ -54,6 +54,12 @@ export function spaceTime(element, run, options = {}) {
     drawCutOff(svg, run.clock(chosen.cutOff), Math.max(0, y.after(chosen.cutOff)), right);
   }
   element.replaceChildren(h("div", { class: "scroll" }, head.call(scalable).node(), svg.call(scalable).node()));
+  // The last crash that took a missing value has decided its fate, so the box scrolls there if it must.
+  const crash = d3.greatest(chosen.faults.filter((f) => run.values.fate(value) === "missing" && run.tookValue(run.faults[f], value)), (f) => run.faults[f].begin);
+  const box = element.firstChild;
+  if (crash !== undefined && y.fault(crash)[0] > box.clientHeight * 0.85) {
+    box.scrollTop = y.fault(crash)[0] - box.clientHeight / 2;
+  }
   return { ...chosen, svg, scale: y.scale };
 }
 

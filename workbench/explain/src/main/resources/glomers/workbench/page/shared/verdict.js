@@ -12,10 +12,11 @@ export function verdictOf(valid) {
 export function verdict({ results, title, opening, links }) {
   const isMissed = results["valid?"] === true && results.targets?.status === "missed";
   const [type, word] = isMissed ? ["unknown", "Misses its targets"] : verdictOf(results["valid?"]);
+  const both = [["invalid", "Invalid by our rules"], ["valid", "Valid by Maelstrom's rules"]].map(([kind, text]) => h("span", { class: kind }, h("span", { class: "badge" }, text)));
   return h(
     "header",
     { id: "verdict" },
-    h("h1", { class: `verdict ${type}` }, h("span", { class: "badge" }, word), h("span", {}, title)),
+    h("h1", { class: `verdict ${opening.isDisputed ? "" : type}` }, opening.isDisputed ? both : h("span", { class: "badge" }, word), h("span", {}, title)),
     h("p", { class: "sentence said" }, prose(opening.sentence)),
     lines(opening.rows, "lines told"),
     links.length === 0 ? null : h("p", { class: "links" }, links.map(({ file, text }) => h("a", { href: file }, text))),

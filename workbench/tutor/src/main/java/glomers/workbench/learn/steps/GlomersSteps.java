@@ -15,9 +15,9 @@ final class GlomersSteps {
   static final String CONCURRENT = "concurrent";
 
   private static final String TARGETS_TASK =
-      " A partition may delay values, but every value must still reach every node."
-          + " The suggested topology is a grid, but a node may choose its own neighbours from"
-          + " node_ids.";
+      " A partition may delay values, but every value must still reach every node.";
+  private static final String TOPOLOGY_HINT =
+      "The suggested topology is a grid, but a node may choose its own neighbours from node_ids.";
   private static final String PARTITION_HINT =
       "If a partition stops a value partway along its route, which node resends that value?";
 
@@ -92,7 +92,9 @@ final class GlomersSteps {
                           seed -> Scenarios.atOnce(),
                           List.of(RealRun.of(Scenarios.rush()).with(Trait.ALONE)))))
               .about(FindingKind.DATA_RACE)
-              .beyond("in which a single client sends one request at a time", failure -> true),
+              .beyond(
+                  "in which a single client sends one request at a time",
+                  failure -> !failure.context().needsOneClient()),
           Step.solving(
               Challenge.C3A,
               new Guide(
@@ -294,6 +296,7 @@ final class GlomersSteps {
                       "A reply takes 200 ms to arrive. Does your node send a value again before then?",
                       "How many hops does a value need to reach the last node, and how long does"
                           + " each hop take?",
+                      TOPOLOGY_HINT,
                       PARTITION_HINT))),
           targets(
               Challenge.C3E,
@@ -307,6 +310,7 @@ final class GlomersSteps {
                               + " carry several values?",
                           "The targets allow a one-second delay. How could a node use that time to"
                               + " send fewer messages?",
+                          TOPOLOGY_HINT,
                           PARTITION_HINT))
                   .withJavaHint("node.every runs a task at regular intervals.")));
 

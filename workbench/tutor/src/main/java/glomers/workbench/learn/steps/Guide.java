@@ -27,6 +27,14 @@ public record Guide(String task, List<String> hints, Optional<String> javaHint) 
               "Your node may send more values while it waits for a reply. Which values does that reply"
                   + " acknowledge?"));
 
+  /** The guide for state that threads share without a lock, unless it takes several clients. */
+  static final Guide LOCKS =
+      new Guide(
+          "Handlers, timers and callbacks run on several threads. If one of them can change some state while another uses it, both need the same lock.",
+          List.of(
+              "Which fields do the two threads share? Which lock does each hold while it uses them?",
+              "Which lines must run as one atomic step?"));
+
   /** The guide for failures unrelated to the step's topic. Lost values use {@link #LOST}. */
   static final Guide OTHER =
       new Guide(

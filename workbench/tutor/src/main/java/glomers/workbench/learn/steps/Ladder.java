@@ -42,23 +42,23 @@ public record Ladder(Challenge challenge, List<Step> steps, Set<String> skipped)
 
   /** The ladder to a challenge, for programs that run in this process. */
   public static Ladder to(Challenge challenge) {
-    Ladder all = ofProcesses(challenge);
     return new Ladder(
-        challenge, all.steps.stream().filter(step -> !step.check().isForProcesses()).toList());
+        challenge, stepsTo(challenge).filter(step -> !step.check().isForProcesses()).toList());
   }
 
-  /**
-   * The ladder to a challenge, for programs whose nodes are processes. A program for 3e may miss
-   * the targets of 3d, which is no step to it.
-   */
+  /** The ladder to a challenge, for programs whose nodes are processes. */
   public static Ladder ofProcesses(Challenge challenge) {
+    return new Ladder(challenge, stepsTo(challenge).map(Step::forProcesses).toList());
+  }
+
+  /** A program for 3e may miss the targets of 3d, which is no step to it. */
+  private static Stream<Step> stepsTo(Challenge challenge) {
     List<Step> steps =
         ALL.stream()
             .filter(step -> step.challenge().compareTo(challenge) <= 0)
             .filter(step -> step.challenge() == challenge || step.challenge().targets().isEmpty())
             .toList();
-    return new Ladder(
-        challenge, atTop(steps).stream().map(step -> extended(step, challenge)).toList());
+    return atTop(steps).stream().map(step -> extended(step, challenge));
   }
 
   /**

@@ -1,6 +1,7 @@
 package glomers.workbench.learn.steps;
 
 import glomers.workbench.journal.Journal;
+import glomers.workbench.journal.RetransmissionCounter;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.message.Packet;
 import glomers.workbench.network.Traffic;
@@ -22,6 +23,8 @@ final class MessageTally implements Journal {
   private final EventLoop loop;
   private final long limit;
   private final Map<String, Long> byType = new TreeMap<>();
+  private final RetransmissionCounter repeats = new RetransmissionCounter();
+  private long requests;
   private long total;
 
   MessageTally(EventLoop loop, long limit) {
@@ -37,6 +40,8 @@ final class MessageTally implements Journal {
   public void sent(long id, Packet packet, long now) {
     if (Traffic.of(packet, Traffic.SERVERS) == Traffic.SERVERS) {
       byType.merge(packet.type(), 1L, Long::sum);
+      repeats.sent(id, packet, now);
+      requests += packet.isReply() ? 0 : 1;
       if (++total == limit) {
         loop.stop();
       }
@@ -45,6 +50,19 @@ final class MessageTally implements Journal {
 
   @Override
   public void add(Entry entry) {}
+
+  /**
+   * Returns a further line with the share of repeats, if they alone miss a target; otherwise "".
+   */
+  String repeats(long operations, double target) {
+    double share = repeats.counts().retries() / (double) requests;
+    boolean isDecisive = share > 0 && total * (1 - share) / operations < target;
+    return isDecisive
+        ? "\n"
+            + (int) (100 * share + 0.5)
+            + "% of the requests between nodes repeat an earlier one."
+        : "";
+  }
 
   /** Returns the lines of a table with a row for each type, the most frequent first. */
   List<String> table(long operations) {

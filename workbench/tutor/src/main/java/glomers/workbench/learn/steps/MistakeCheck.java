@@ -59,7 +59,9 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
                       + found.failure().text()));
           lines.addAll(Line.exact(found.table()));
         });
-    return failure(FindingKind.RACE, new Got(race.text(), race.locations()), lines, subject);
+    StepFailure failure =
+        failure(FindingKind.RACE, new Got(race.text(), race.locations()), lines, subject);
+    return race.sharings().equals(Set.of(Sharing.CLIENTS)) ? failure : failure.ofOneClient();
   }
 
   /**

@@ -91,6 +91,12 @@ public record Step(
         && (NEVER_EXCUSED.contains(failure.kind()) || !extra.get().about.test(failure));
   }
 
+  /** The same step for processes, which get no long partition. */
+  Step forProcesses() {
+    return new Step(
+        id, challenge, sentence.replace(", long partitions", ""), guide, check, kinds, extra);
+  }
+
   /** The same step with another check. */
   public Step with(Check other) {
     return new Step(id, challenge, sentence, guide, other, kinds, extra);

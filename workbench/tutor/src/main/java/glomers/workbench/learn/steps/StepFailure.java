@@ -71,17 +71,24 @@ public record StepFailure(
    * @param haltsAfterCopy whether a node died or stopped answering after such a message or value
    * @param hadSlowLinks whether the run broadcast values over slower links than any challenge has
    * @param abortedRun whether the finding aborted the run
+   * @param needsOneClient whether it is a race that a single client can cause, with a timer or a
+   *     peer
    */
   public record Context(
-      boolean followsCopy, boolean haltsAfterCopy, boolean hadSlowLinks, boolean abortedRun) {
-    public static final Context NONE = new Context(false, false, false, false);
+      boolean followsCopy,
+      boolean haltsAfterCopy,
+      boolean hadSlowLinks,
+      boolean abortedRun,
+      boolean needsOneClient) {
+    public static final Context NONE = new Context(false, false, false, false, false);
 
     static Context of(FindingKind kind, Outcome run) {
       return new Context(
           Repeats.mayExplain(kind, run),
           Repeats.precedeHalt(kind, run),
           Scenarios.hasSlowLinks(run.scenario()) && run.workload().attempts() > 0,
-          run.abortedBy().filter(finding -> finding.is(kind)).isPresent());
+          run.abortedBy().filter(finding -> finding.is(kind)).isPresent(),
+          false);
     }
   }
 
@@ -162,6 +169,16 @@ public record StepFailure(
 
   boolean isAboutThreads() {
     return OF_THREADS.contains(kind);
+  }
+
+  boolean lacksLock() {
+    return Set.of(FindingKind.RACE, FindingKind.DATA_RACE, FindingKind.UNLOCKED).contains(kind);
+  }
+
+  /** The same failure, as a race that a single client can cause. */
+  StepFailure ofOneClient() {
+    Context one = new Context(false, false, false, false, true);
+    return new StepFailure(kind, cause, one, expected, got, lines, seed, command, page, simulated);
   }
 
   boolean isLoss() {

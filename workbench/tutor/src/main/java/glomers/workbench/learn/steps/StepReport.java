@@ -7,7 +7,6 @@ import glomers.workbench.run.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * A step and its result. Immutable.
@@ -23,6 +22,9 @@ public record StepReport(Step step, StepResult result, long millis) {
     StepFailure failure = failed.failure();
     if (failure.kind() == FindingKind.SECOND_INIT_OK) {
       return Guide.SECOND_INIT_OK;
+    } else if (failure.lacksLock()
+        && (step.isBeside(failure) || !step.id().equals(GlomersSteps.CONCURRENT))) {
+      return Guide.LOCKS;
     } else if (!step.isBeside(failure)) {
       return step.guide();
     } else if (failure.context().haltsAfterCopy()) {
@@ -107,14 +109,18 @@ public record StepReport(Step step, StepResult result, long millis) {
     return result instanceof StepResult.Passed passed ? passed.omittedSeeds() : 0;
   }
 
-  /** The texts of the {@link #remarks}, followed by a sentence if seeds were omitted. */
   public List<String> remarkTexts() {
-    int seeds = step.check().seeds();
-    String limit =
-        "to save time, this step ran only %s of its %s seeds, because your nodes send so much data"
-            .formatted(seeds - omittedSeeds(), seeds);
-    Stream<String> texts = remarks().stream().map(Finding::message);
-    return (omittedSeeds() > 0 ? Stream.concat(texts, Stream.of(limit)) : texts).toList();
+    return remarks().stream().map(Finding::message).toList();
+  }
+
+  /** If the step has passed, adds a remark on how many of an attempt's seeds were run. */
+  public StepReport withSeeds(int all, int omitted) {
+    String text = "to save time, this attempt ran %s of its %s seeds".formatted(all - omitted, all);
+    StepResult.Passed remark =
+        new StepResult.Passed(List.of(new Finding(FindingKind.UNFINISHED, text)), Optional.empty());
+    return result instanceof StepResult.Passed passed && omitted > 0
+        ? new StepReport(step, passed.and(remark), millis)
+        : this;
   }
 
   /** The same report without some remarks. */

@@ -129,6 +129,7 @@ record TargetRuns(Challenge challenge) implements Check {
           outcome.abortedBy().map(Finding::message).orElse("it could no longer meet the target");
       got += "\nThis is the figure so far. The run was stopped early: " + why + ".";
     }
+    got += tally.repeats(operations, target());
     List<String> lines = new ArrayList<>(tally.table(operations));
     lines.addAll(List.of("", "To see the messages on a page, run the command below."));
     return StepFailure.withoutPage(

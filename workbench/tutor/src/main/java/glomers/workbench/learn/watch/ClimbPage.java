@@ -52,13 +52,21 @@ final class ClimbPage {
   }
 
   /**
-   * Shows the progress of a slow climb, leaving the rest of the page unchanged.
+   * Shows that a climb is under way, which makes the rest of the page outdated.
    *
    * @param passed the number of steps passed or skipped so far
    */
   void showProgress(int passed) throws IOException {
     shown.put("climbing", passed);
     write(shown);
+  }
+
+  /** If a climb is under way, shows that it will never end. */
+  void showAbandoned() throws IOException {
+    if (shown.containsKey("climbing")) {
+      shown.put("abandoned", true);
+      write(shown);
+    }
   }
 
   /** Shows why the program can't be run, for example its compiler errors. */

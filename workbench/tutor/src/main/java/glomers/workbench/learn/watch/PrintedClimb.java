@@ -32,7 +32,7 @@ import java.util.Optional;
  * what to do next. A web page shows the same information.
  */
 public final class PrintedClimb implements Climb.Listener {
-  /** How long a climb must have been running before the page shows its progress. */
+  /** How long a climb must have been running before the page counts its steps. */
   private static final long PROGRESS_DELAY_MILLIS = 2000;
 
   private final Source source;
@@ -103,6 +103,7 @@ public final class PrintedClimb implements Climb.Listener {
       throws IOException, InterruptedException {
     passed = Optional.empty();
     out.println(text.title(source.title()));
+    page.showProgress(0);
     Attempt attempt = attempt();
     if (attempt instanceof Attempt.Broken broken) {
       broken.lines().forEach(out::println);
@@ -274,6 +275,16 @@ public final class PrintedClimb implements Climb.Listener {
   /** Writes the page in its initial state, before the first climb, and returns its path. */
   public Path beginPage() throws IOException {
     return page.begin();
+  }
+
+  /** Tells a reader of this page that {@code learn} has stopped, if it did so during a climb. */
+  public void endPage() {
+    Thread.interrupted(); // after Ctrl-C, no file could be written
+    try {
+      page.showAbandoned();
+    } catch (IOException e) {
+      // The climb has already reported that this directory can't be written.
+    }
   }
 
   /** Tells a reader of this page where {@code learn} goes on, if that has another page. */
