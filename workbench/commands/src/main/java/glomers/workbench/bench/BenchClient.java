@@ -8,6 +8,7 @@ import glomers.workbench.cluster.process.ChildProcess;
 import glomers.workbench.diagnosis.LastWords;
 import glomers.workbench.diagnosis.Stderr;
 import glomers.workbench.finding.Phrases;
+import glomers.workbench.machine.Daemon;
 import glomers.workbench.message.Packet;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.scenario.NodeNames;
@@ -43,7 +44,7 @@ final class BenchClient implements AutoCloseable {
   private final long startNanos;
   private final LineReader stdout;
   private final AtomicLong reads = new AtomicLong(); // odd while a line is expected
-  private final Thread timeout = new Thread(this::killIfSilent, "timeout");
+  private final Thread timeout;
   private volatile boolean silent;
   private long lastId = INIT_ID;
 
@@ -65,8 +66,7 @@ final class BenchClient implements AutoCloseable {
     this.process = process;
     this.startNanos = startNanos;
     stdout = new LineReader(process.stdout(), MAX_LINE_BYTES);
-    timeout.setDaemon(true);
-    timeout.start();
+    timeout = Daemon.start("timeout", this::killIfSilent);
   }
 
   /** The line of an {@code init} request. */
@@ -206,11 +206,7 @@ final class BenchClient implements AutoCloseable {
   @Override
   public void close() {
     timeout.interrupt();
-    try {
-      launcher.end(process);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Daemon.quietly(() -> launcher.end(process)).run();
   }
 
   private static byte[] line(String node, long msgId, Body body) {
@@ -251,25 +247,19 @@ final class BenchClient implements AutoCloseable {
   }
 
   /** A read of a pipe has no timeout, so a node that writes nothing in time is killed. */
-  private void killIfSilent() {
-    try {
-      for (int seconds = 0;
-          seconds < launcher.timeoutSeconds() && !process.awaitEnd(0);
-          seconds++) {
-        long before = reads.get();
-        TimeUnit.SECONDS.sleep(1);
-        boolean waited = before % 2 == 1 && reads.get() == before;
-        seconds = waited ? seconds : -1;
-      }
-      silent = !process.awaitEnd(0);
-      launcher.end(process); // even after a death, because its helpers may hold its STDOUT open
-      do {
-        TimeUnit.SECONDS.sleep(PIPE_SECONDS);
-      } while (reads.get() % 2 == 0);
-      launcher.abandon(failure(Phrases.sentences(whyNoLine("a reply", ""), lastWords())));
-    } catch (InterruptedException e) {
-      // Closed: no line is expected any more.
+  private void killIfSilent() throws InterruptedException {
+    for (int seconds = 0; seconds < launcher.timeoutSeconds() && !process.awaitEnd(0); seconds++) {
+      long before = reads.get();
+      TimeUnit.SECONDS.sleep(1);
+      boolean waited = before % 2 == 1 && reads.get() == before;
+      seconds = waited ? seconds : -1;
     }
+    silent = !process.awaitEnd(0);
+    launcher.end(process); // even after a death, because its helpers may hold its STDOUT open
+    do {
+      TimeUnit.SECONDS.sleep(PIPE_SECONDS);
+    } while (reads.get() % 2 == 0);
+    launcher.abandon(failure(Phrases.sentences(whyNoLine("a reply", ""), lastWords())));
   }
 
   private String lastWords() {

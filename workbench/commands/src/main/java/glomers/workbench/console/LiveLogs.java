@@ -27,6 +27,6 @@ public record LiveLogs(boolean stderr, boolean netSend, boolean netRecv) {
 
   /** Shows the nodes' STDERR, if that is wanted. Returns the action that stops showing it. */
   Runnable follow(Path nodeLogs, List<String> nodeIds) {
-    return stderr ? LogFollower.start(nodeLogs, nodeIds, System.err)::close : () -> {};
+    return stderr ? new LogFollower(nodeLogs, nodeIds, System.err)::close : () -> {};
   }
 }

@@ -27,20 +27,16 @@ public final class LogFollower implements AutoCloseable {
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
 
-  private LogFollower(List<Log> logs, PrintStream out) {
-    thread = Daemon.start("log-follower", () -> follow(logs, out));
-  }
-
   /**
    * Starts following.
    *
    * @param directory the directory of the logs
    * @param nodeIds the nodes whose logs to print
    */
-  public static LogFollower start(Path directory, List<String> nodeIds, PrintStream out) {
+  public LogFollower(Path directory, List<String> nodeIds, PrintStream out) {
     List<Log> logs =
         nodeIds.stream().map(id -> new Log(id, directory.resolve(id + ".log"))).toList();
-    return new LogFollower(logs, out);
+    thread = Daemon.start("log-follower", () -> follow(logs, out));
   }
 
   /** Prints the rest, including unfinished lines, and stops the thread. */

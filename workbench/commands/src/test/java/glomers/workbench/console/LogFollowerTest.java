@@ -25,7 +25,7 @@ class LogFollowerTest {
       throws Exception {
     Path log = directory.resolve("n1.log");
     try (LogFollower follower =
-        LogFollower.start(
+        new LogFollower(
             directory, List.of("n0", "n1"), new PrintStream(shown, true, StandardCharsets.UTF_8))) {
       assertThat(follower).isNotNull();
       Files.writeString(log, "fi\u001b[31mrst\nsec");

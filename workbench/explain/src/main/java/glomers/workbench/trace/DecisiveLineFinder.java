@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the effect that decided the failure of a recorded run, by trying each {@link Trace.Rule} in
- * turn. Explanations state only what the recording shows or a replay has proved. They never call
- * the effect's source line wrong, because the mistake may lie elsewhere.
+ * Finds the effect that decided the failure of a recorded run, by trying each rule in turn.
+ * Explanations state only what the recording shows or a replay has proved. They never call the
+ * effect's source line wrong, because the mistake may lie elsewhere.
  */
 final class DecisiveLineFinder {
   private final EffectRecorder run;
@@ -39,8 +39,8 @@ final class DecisiveLineFinder {
     effects = run.effects();
   }
 
-  /** The effect that decided the failure, the rule that found it, and an explanation. */
-  record DecisiveEffect(Effect effect, Trace.Rule rule, String sentence) {}
+  /** The effect that decided the failure, and an explanation. */
+  record DecisiveEffect(Effect effect, String sentence) {}
 
   /** Tries the rules in order, and returns the first match. */
   Optional<DecisiveEffect> find() {
@@ -83,12 +83,12 @@ final class DecisiveLineFinder {
                 && thrown.isCaught() == isCaught
                 && predicate.test(effect))
         .filter(effect -> effect.location().isKnown())
-        .map(effect -> new DecisiveEffect(effect, Trace.Rule.EXCEPTION, sentence));
+        .map(effect -> new DecisiveEffect(effect, sentence));
   }
 
   private Optional<DecisiveEffect> findBlockingCall() {
     return first(effect -> effect.is(Action.Block.class) && effect.location().isKnown())
-        .map(effect -> new DecisiveEffect(effect, Trace.Rule.BLOCKING, "This line blocked."));
+        .map(effect -> new DecisiveEffect(effect, "This line blocked."));
   }
 
   /** Finds a caught exception that may have kept a node from storing the lost value. */
@@ -147,8 +147,8 @@ final class DecisiveLineFinder {
       return lost.promiseIn(run)
           .filter(reply -> reply.follows(append) && read.get().follows(reply))
           .filter(reply -> !reply.event().equals(append.event()) && reply.location().isKnown())
-          .map(reply -> new DecisiveEffect(reply, Trace.Rule.DISK, early))
-          .or(() -> Optional.of(new DecisiveEffect(append, Trace.Rule.DISK, sentence)));
+          .map(reply -> new DecisiveEffect(reply, early))
+          .or(() -> Optional.of(new DecisiveEffect(append, sentence)));
     }
     List<Effect> filling =
         effects.stream()
@@ -164,7 +164,7 @@ final class DecisiveLineFinder {
     String sentence =
         "The record \"%s\" was on disk, but this line rebuilt `%s` without value %s."
             .formatted(record, field, value);
-    return Optional.of(new DecisiveEffect(last, Trace.Rule.DISK, sentence))
+    return Optional.of(new DecisiveEffect(last, sentence))
         .filter(found -> last.location().isKnown() && filled.isComplete() && !filled.has(value));
   }
 
@@ -177,14 +177,13 @@ final class DecisiveLineFinder {
     nodes.addAll(lost.nodes());
     List<Effect> candidates =
         candidates(effect -> nodes.contains(effect.node()) || lost.gainBy(effect) < 0);
-    for (Trace.Rule rule : List.of(Trace.Rule.ONCE, Trace.Rule.ALWAYS)) {
-      boolean isPermanent = rule == Trace.Rule.ALWAYS;
+    for (boolean isPermanent : List.of(false, true)) {
       for (Effect effect : candidates) {
         if (!(isPermanent && effect.action() instanceof Action.Condition)
             && avoidsLoss.test(effect, isPermanent)) {
           return Optional.of(
               new DecisiveEffect(
-                  effect, rule, Descriptions.describeExperiment(effect, isPermanent, lost)));
+                  effect, Descriptions.describeExperiment(effect, isPermanent, lost)));
         }
       }
     }

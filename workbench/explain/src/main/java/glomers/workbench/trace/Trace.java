@@ -31,22 +31,6 @@ public record Trace(
    */
   public record Lap(String conclusion, boolean isTimed, boolean isWholeCause) {}
 
-  /** The rules for finding the line that decided a failure. They are tried in this order. */
-  public enum Rule {
-    /** The line threw an exception. Caught exceptions are considered only after all other rules. */
-    EXCEPTION,
-    /** The line made a blocking call. */
-    BLOCKING,
-    /**
-     * The line appended or promised what a crash then erased, or failed to restore a saved value.
-     */
-    DISK,
-    /** No value is lost if the line is skipped once, or its condition is reversed once. */
-    ONCE,
-    /** No value is lost if the line is skipped repeatedly, for example on every later timer. */
-    ALWAYS
-  }
-
   /** The importance of a row, highest first. Low ranks are dropped first if space is short. */
   public enum Rank {
     MARKED,
@@ -67,7 +51,7 @@ public record Trace(
    * @param code the source text of the line
    * @param sentence the explanation of why the line is marked
    */
-  public record Mark(Path file, int line, String code, Rule rule, String sentence) {}
+  public record Mark(Path file, int line, String code, String sentence) {}
 
   /**
    * The description of one event and of what the program did while handling it.

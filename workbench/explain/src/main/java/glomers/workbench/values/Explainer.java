@@ -149,8 +149,8 @@ public final class Explainer {
         fate,
         own.question().isLate() ? late : diagnosis.cause(),
         Seen.broadcasts(value, calls),
-        sentences(facts),
-        briefSentences(facts),
+        sentences(facts, /* citesMessages= */ true),
+        sentences(facts, /* citesMessages= */ false),
         Seen.atTheEnd(value, end, calls));
   }
 
@@ -169,18 +169,12 @@ public final class Explainer {
         Explanation.STALE,
         "",
         seen,
-        sentences(why),
-        briefSentences(why),
+        sentences(why, /* citesMessages= */ true),
+        sentences(why, /* citesMessages= */ false),
         List.of());
   }
 
-  private List<String> sentences(List<Fact> facts) {
-    return new TransmissionText(outcome.injectedFaults(), /* citesMessages= */ true)
-        .sentences(facts);
-  }
-
-  private List<String> briefSentences(List<Fact> facts) {
-    return new TransmissionText(outcome.injectedFaults(), /* citesMessages= */ false)
-        .sentences(facts);
+  private List<String> sentences(List<Fact> facts, boolean citesMessages) {
+    return new TransmissionText(outcome.injectedFaults(), citesMessages).sentences(facts);
   }
 }

@@ -129,17 +129,6 @@ public final class Possession {
     }
   }
 
-  /**
-   * When a node had a value, in order. An interval has no length if the node crashed at the instant
-   * at which it got the value.
-   */
-  public List<Holding> of(String node, long value) {
-    return lives.get(node).stream()
-        .filter(life -> life.since(value) != NEVER)
-        .map(life -> new Holding(life.since(value), life.end))
-        .toList();
-  }
-
   /** Like {@link #of}, for drawings: an interval begins when the node could handle the value. */
   List<Holding> shown(String node, long value) {
     return lives.get(node).stream()
@@ -175,7 +164,7 @@ public final class Possession {
 
   /** Whether a node had a value at a time, and did not crash at that moment. */
   boolean holds(String node, long value, long time) {
-    return of(node, value).stream().anyMatch(held -> held.from <= time && time < held.until);
+    return lives.get(node).stream().anyMatch(life -> life.since(value) <= time && time < life.end);
   }
 
   /** The crash that took a value from a node, if the node did not have it again before a time. */

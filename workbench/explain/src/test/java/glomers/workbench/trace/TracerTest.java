@@ -19,7 +19,6 @@ import glomers.workbench.scenario.Schedule;
 import glomers.workbench.scenario.ScheduledOperation;
 import glomers.workbench.trace.Trace.Mark;
 import glomers.workbench.trace.Trace.Row;
-import glomers.workbench.trace.Trace.Rule;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -162,20 +161,20 @@ class TracerTest {
 
   @ParameterizedTest
   @CsvSource({
-    "throws, cut 0.4, EXCEPTION, Mine.java",
-    "unsynced, crash, DISK, Mine.java",
-    "parses, crash, DISK, Mine.java",
-    "clears, cut 0.4, ONCE, Outbox.java",
-    "counts, cut 0.4, ONCE, Mine.java",
-    "cancels, cut 0.4, ONCE, Mine.java",
-    "closes, cut 0.1, ONCE, Mine.java",
-    "always, cut 1, ALWAYS, Mine.java"
+    "throws, cut 0.4, threw, Mine.java",
+    "unsynced, crash, sync, Mine.java",
+    "parses, crash, disk, Mine.java",
+    "clears, cut 0.4, just this once, Outbox.java",
+    "counts, cut 0.4, just this once, Mine.java",
+    "cancels, cut 0.4, just this once, Mine.java",
+    "closes, cut 0.1, just this once, Mine.java",
+    "always, cut 1, on every later, Mine.java"
   })
-  void each_rule_marks_its_line(String mistake, String fault, Rule rule, String file)
+  void each_rule_marks_its_line(String mistake, String fault, String reason, String file)
       throws Exception {
     Mark mark = trace(mistake, fault).orElseThrow().mark().orElseThrow();
     assertThat(mark.code()).endsWith("// " + mistake);
-    assertThat(mark.rule()).isEqualTo(rule);
+    assertThat(mark.sentence()).contains(reason);
     assertThat(mark.file()).isEqualTo(directory.resolve(file));
   }
 

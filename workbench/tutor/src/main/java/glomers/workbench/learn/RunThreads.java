@@ -19,25 +19,16 @@ final class RunThreads implements AutoCloseable {
 
   private static final long SHUTDOWN_TIMEOUT_SECONDS = 10;
 
-  private final ExecutorService parallelPool =
+  final ExecutorService parallel =
       executor(RUNS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors());
-  private final ExecutorService reservedPool = executor(RESERVED_THREADS);
-
-  void executeParallel(Runnable run) {
-    parallelPool.execute(run);
-  }
-
-  /** Executes a task on a reserved thread, so that it does not queue behind the parallel runs. */
-  void executeReserved(Runnable task) {
-    reservedPool.execute(task);
-  }
+  final ExecutorService reserved = executor(RESERVED_THREADS);
 
   /** Interrupts all threads, and waits a limited time for them to terminate. */
   @Override
   public void close() {
-    parallelPool.shutdownNow();
-    reservedPool.shutdownNow();
-    for (ExecutorService threads : List.of(parallelPool, reservedPool)) {
+    parallel.shutdownNow();
+    reserved.shutdownNow();
+    for (ExecutorService threads : List.of(parallel, reserved)) {
       Daemon.quietly(() -> threads.awaitTermination(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS))
           .run();
     }

@@ -90,7 +90,7 @@ final class SideBySide implements AutoCloseable {
     }
     runs.stream()
         .filter(next -> previouslyFailed.filter(next.run::equals).isPresent())
-        .forEach(next -> threads.executeParallel(next.task()));
+        .forEach(next -> threads.parallel.execute(next.task()));
     submitAll();
   }
 
@@ -118,8 +118,8 @@ final class SideBySide implements AutoCloseable {
   /** Submits all runs. The first steps get a head start, so that basic mistakes show quickly. */
   private void submitAll() {
     List<PlannedRun> first = runs.stream().filter(next -> next.step < FIRST_STEPS).toList();
-    first.forEach(next -> threads.executeParallel(next.task()));
-    threads.executeReserved(() -> {
+    first.forEach(next -> threads.parallel.execute(next.task()));
+    threads.reserved.execute(() -> {
       first.stream().filter(next -> next.run.until().isPresent()).forEach(PlannedRun::awaitEnd);
       submit(runs.stream().filter(next -> next.step >= FIRST_STEPS).toList());
     });
@@ -132,14 +132,14 @@ final class SideBySide implements AutoCloseable {
   private void submit(List<PlannedRun> batch) {
     batch.stream()
         .filter(next -> next.run.has(Trait.SILENT))
-        .forEach(next -> threads.executeReserved(next.task()));
+        .forEach(next -> threads.reserved.execute(next.task()));
     batch.stream()
         .filter(PlannedRun::competesForProcessors)
         .sorted(Comparator.comparing(next -> -next.run.scenario().timeLimitNanos()))
-        .forEach(next -> threads.executeParallel(next.task()));
+        .forEach(next -> threads.parallel.execute(next.task()));
     List<FutureTask<RealRun.Completed>> alone =
         batch.stream().filter(next -> next.run.has(Trait.ALONE)).map(next -> next.task()).toList();
-    threads.executeReserved(() -> {
+    threads.reserved.execute(() -> {
       runs.stream().filter(PlannedRun::competesForProcessors).forEach(PlannedRun::awaitEnd);
       alone.forEach(FutureTask::run);
     });

@@ -80,7 +80,7 @@ class EarlyStormTest {
   void the_search_for_interleavings_gives_up_and_says_why() throws Exception {
     Subject subject = Subjects.compiled(directory, PROGRAM);
 
-    assertThat(subject.interleaving(Sharing.TIMERS)).isEmpty();
+    assertThat(subject.threads().orElseThrow().interleaving(Sharing.TIMERS)).isEmpty();
     assertThat(subject.threads().orElseThrow().remark())
         .hasValueSatisfying(it -> assertThat(it).endsWith("the nodes never stop sending messages"));
   }

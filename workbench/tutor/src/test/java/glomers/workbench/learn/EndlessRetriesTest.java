@@ -3,6 +3,7 @@ package glomers.workbench.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.finding.Finding;
+import glomers.workbench.journal.Journal;
 import glomers.workbench.learn.steps.Check;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.RealRun;
@@ -133,7 +134,7 @@ class EndlessRetriesTest {
             .check()
             .real()
             .getLast()
-            .start(new Subjects.Fake(subject.program(), subject::run), directory);
+            .start(new Subjects.Fake(subject.program(), subject::run), directory, Journal.NONE);
     assertThat(kinds(Stream.concat(run.failure(judge).stream(), run.remarks(judge).stream())))
         .isEqualTo(finding);
   }

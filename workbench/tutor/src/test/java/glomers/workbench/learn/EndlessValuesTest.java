@@ -7,6 +7,7 @@ import glomers.common.protocol.Body;
 import glomers.workbench.correct.CorrectProgram;
 import glomers.workbench.finding.Finding;
 import glomers.workbench.gallery.SendsOnce;
+import glomers.workbench.journal.Journal;
 import glomers.workbench.learn.steps.Check;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.Step;
@@ -120,7 +121,12 @@ class EndlessValuesTest {
   /** Simulates the run that is meant for processes. */
   private List<Finding> remarksAsProcess(Subject simulated) throws Exception {
     Subject subject = new Subjects.Fake(simulated.program(), simulated::run);
-    return QUIET.check().real().get(0).start(subject, directory).remarks(LADDER.judge(QUIET));
+    return QUIET
+        .check()
+        .real()
+        .get(0)
+        .start(subject, directory, Journal.NONE)
+        .remarks(LADDER.judge(QUIET));
   }
 
   private record Numbers(List<Long> numbers) implements Body {}

@@ -223,7 +223,8 @@ class SideBySideTest {
     Path own = Files.createDirectories(directory.resolve("run"));
     Map<String, Object> wrong = Map.of("type", "read_ok", "values", List.of());
     RealRun run = RealRun.of(Scenarios.conversation());
-    Outcome outcome = run.start(scripted(Map.of("read", wrong), then -> {}), own).ran().outcome();
+    Outcome outcome =
+        run.start(scripted(Map.of("read", wrong), then -> {}), own, Journal.NONE).ran().outcome();
     assertThat(outcome.history())
         .extracting(Operation::type)
         .containsExactly(Operation.Type.INVOKE, Operation.Type.INFO);

@@ -69,7 +69,11 @@ class StepsAgreeTest {
     Step step = step(ladder, "faults");
     boolean passes = true;
     for (RealRun run : step.check().real()) {
-      passes &= ladder.judge(step).against(subject.run(run.scenario(), Journal.NONE)).isEmpty();
+      passes &=
+          ladder
+              .judge(step)
+              .against(subject.run(run.scenario(), Journal.NONE, subject.loop()))
+              .isEmpty();
     }
     assertThat(passes).isEqualTo(namesBatch);
   }

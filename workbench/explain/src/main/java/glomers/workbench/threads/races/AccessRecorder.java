@@ -64,7 +64,7 @@ final class AccessRecorder implements Observer {
   /** Records that a simulated thread waits, or has ended. */
   void endTurn() {
     happensBefore.pause();
-    turns.join(release());
+    turns.join(happensBefore.release());
   }
 
   /**
@@ -72,7 +72,7 @@ final class AccessRecorder implements Observer {
    * a thread or task, and from an interrupt, whose beginnings lie inside the JDK.
    */
   void seeAllTurns() {
-    acquire(turns);
+    happensBefore.acquire(turns);
   }
 
   HappensBefore happensBefore() {
@@ -81,16 +81,6 @@ final class AccessRecorder implements Observer {
 
   RaceCandidates candidates() {
     return state.candidates();
-  }
-
-  /** Returns a snapshot of the running thread's clock, to attach to a message or timer task. */
-  VectorClock release() {
-    return happensBefore.release();
-  }
-
-  /** Adds a happens-before edge from a {@link #release} snapshot to the running thread. */
-  void acquire(VectorClock before) {
-    happensBefore.acquire(before);
   }
 
   @Override

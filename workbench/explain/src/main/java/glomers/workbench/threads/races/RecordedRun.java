@@ -111,7 +111,7 @@ final class RecordedRun implements SmallCluster.Surroundings {
 
   @Override
   public void reply(Message reply) {
-    VectorClock before = recorder.release();
+    VectorClock before = recorder.happensBefore().release();
     if (clientClocks.containsKey(reply.dest())) {
       loop.after(
           LATENCY.sample(random),
@@ -143,9 +143,9 @@ final class RecordedRun implements SmallCluster.Surroundings {
 
   @Override
   public Runnable wrapDeferred(Runnable code) {
-    VectorClock before = recorder.release();
+    VectorClock before = recorder.happensBefore().release();
     return () -> {
-      recorder.acquire(before);
+      recorder.happensBefore().acquire(before);
       code.run();
     };
   }
@@ -174,7 +174,7 @@ final class RecordedRun implements SmallCluster.Surroundings {
   public void starts(SimulatedThread thread) {
     if (thread.isOfProgram()) {
       LogicalThread own = recorder.threads().add(Sharing.TIMERS);
-      own.clock.join(recorder.release());
+      own.clock.join(recorder.happensBefore().release());
       logical.put(thread, own);
     }
     if (recorder.threads().count() > MAX_THREADS) {

@@ -36,7 +36,7 @@ record ConversationCheck(String next) implements Check {
       Subject subject, StepJudge judge, CounterexampleFiles files, WorkShare share)
       throws IOException, InterruptedException {
     EventLoop loop = subject.loop();
-    Transcript transcript = Transcript.until(next, loop);
+    Transcript transcript = new Transcript(loop, Optional.of(next));
     Outcome outcome = subject.run(SCENARIO, transcript, loop);
     Optional<Finding> against = judge.against(outcome);
     if (against.isEmpty()) {

@@ -96,28 +96,15 @@ public final class CounterexampleFiles {
 
   /** Runs a program, and writes the messages. */
   Ran run(Subject subject, Scenario scenario) throws IOException, InterruptedException {
-    return run(subject, scenario, Journal.NONE);
-  }
-
-  /**
-   * Runs a program, and writes the messages.
-   *
-   * @param other receives each message, too
-   */
-  Ran run(Subject subject, Scenario scenario, Journal other)
-      throws IOException, InterruptedException {
     EventLoop loop = subject.loop();
-    return run(
-        Transcript.ofOperations(loop), other, journal -> subject.run(scenario, journal, loop));
+    Transcript transcript = new Transcript(loop, Optional.empty());
+    return run(transcript, Journal.NONE, journal -> subject.run(scenario, journal, loop));
   }
 
   /** Runs processes, and writes the messages, and beside them what the nodes log. */
   Ran run(Subject subject, RealRun run, Journal other) throws IOException, InterruptedException {
     EventLoop loop = subject.loop();
-    Transcript transcript =
-        run.until()
-            .map(type -> Transcript.until(type, loop))
-            .orElseGet(() -> Transcript.ofOperations(loop));
+    Transcript transcript = new Transcript(loop, run.until());
     return run(transcript, other, journal -> subject.run(run, journal, loop, directory));
   }
 

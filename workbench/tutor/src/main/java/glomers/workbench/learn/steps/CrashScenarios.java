@@ -25,17 +25,10 @@ final class CrashScenarios {
 
   private CrashScenarios() {}
 
-  /** Returns a scenario in which clients broadcast values to n0, which crashes much later. */
-  static Scenario restart(long seed) {
-    return crashLater(seed, "n0");
-  }
-
-  /** Like {@link #restart}, but clients broadcast to n1, so n0 gets its values from a peer. */
-  static Scenario received(long seed) {
-    return crashLater(seed, "n1");
-  }
-
-  private static Scenario crashLater(long seed, String recipient) {
+  /**
+   * Returns a scenario in which clients broadcast values to one node, and n0 crashes much later.
+   */
+  static Scenario crashLater(long seed, String recipient) {
     return scenario(
         2 + seed % 4,
         LongStream.rangeClosed(0, seed)

@@ -27,7 +27,7 @@ final class CrashSteps {
                   .withJavaHint(
                       "node.disk().append(line) adds a line, and sync() makes it durable. In"
                           + " start(), call records() to get the lines that survived the crash."),
-              runs(4, CrashScenarios::restart)),
+              runs(4, seed -> CrashScenarios.crashLater(seed, "n0"))),
           new Step(
               "received",
               Challenge.CRASH,
@@ -39,7 +39,7 @@ final class CrashSteps {
                       "Do you store values from peers in the same way as values from clients?",
                       "If your node acknowledges a value and then loses it, will any peer resend"
                           + " it?")),
-              runs(4, CrashScenarios::received)),
+              runs(4, seed -> CrashScenarios.crashLater(seed, "n1"))),
           new Step(
               "resend",
               Challenge.CRASH,

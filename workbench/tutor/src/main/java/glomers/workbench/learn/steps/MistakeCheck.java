@@ -39,7 +39,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
    */
   static Check race(Sharing sharing) {
     return ofThreads((subject, judge) ->
-        subject.races().stream()
+        subject.threads().orElseThrow().races().races().stream()
             .filter(race -> race.sharing() == sharing)
             .findFirst()
             .map(race -> raceFailure(race, subject)));
@@ -48,7 +48,7 @@ record MistakeCheck(Search search, boolean isAboutThreads) implements Check {
   private static StepFailure raceFailure(Race race, Subject subject) {
     List<Line> lines = new ArrayList<>(Line.exact(race.source()));
     EnumSet.range(race.sharing(), Sharing.TIMERS).stream()
-        .flatMap(sharing -> subject.interleaving(sharing).stream())
+        .flatMap(sharing -> subject.threads().orElseThrow().interleaving(sharing).stream())
         .findFirst()
         .filter(found -> found.locations().stream().anyMatch(race.accesses()::contains))
         .ifPresent(found -> {

@@ -8,9 +8,6 @@ import glomers.workbench.program.RepeatCommand;
 import glomers.workbench.program.SystemUnderTest;
 import glomers.workbench.run.Outcome;
 import glomers.workbench.scenario.Scenario;
-import glomers.workbench.threads.interleaving.Interleaving;
-import glomers.workbench.threads.races.Race;
-import glomers.workbench.threads.races.Sharing;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -52,11 +49,6 @@ public interface Subject {
     return run(run.scenario(), journal, loop);
   }
 
-  /** Runs the program in a scenario to its end. */
-  default Outcome run(Scenario scenario, Journal journal) throws InterruptedException {
-    return run(scenario, journal, loop());
-  }
-
   /**
    * Makes instances of the program in this process, in which one scenario has one outcome; empty if
    * its nodes are processes.
@@ -68,16 +60,6 @@ public interface Subject {
   /** What threads can break in it; empty if there is no source. */
   default Optional<ThreadFindings> threads() {
     return Optional.empty();
-  }
-
-  /** The races of its source; none if there is no source. */
-  default List<Race> races() {
-    return threads().map(threads -> threads.races().races()).orElse(List.of());
-  }
-
-  /** An order of calls at the same time that breaks it; none if there is no source. */
-  default Optional<Interleaving> interleaving(Sharing sharing) {
-    return threads().flatMap(threads -> threads.interleaving(sharing));
   }
 
   /** The command that repeats a run. */

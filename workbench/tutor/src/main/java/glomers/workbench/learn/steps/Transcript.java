@@ -46,19 +46,14 @@ final class Transcript implements Journal {
   private int count;
   private long bytes;
 
-  private Transcript(EventLoop loop, Optional<String> last) {
+  /**
+   * Creates a transcript of the operations, or of a conversation from its first message on.
+   *
+   * @param last the type of the message that ends such a conversation, and with it the run
+   */
+  Transcript(EventLoop loop, Optional<String> last) {
     this.loop = loop;
     this.last = last;
-  }
-
-  /** A transcript from the first message on; the first one of a type ends the run. */
-  static Transcript until(String type, EventLoop loop) {
-    return new Transcript(loop, Optional.of(type));
-  }
-
-  /** A transcript of the operations. */
-  static Transcript ofOperations(EventLoop loop) {
-    return new Transcript(loop, Optional.empty());
   }
 
   /**

@@ -77,7 +77,8 @@ class CostSeedsTest {
       throws Exception {
     Subject subject = Subjects.mistaken("none");
     ScenarioCheck check = new ScenarioCheck(6, seed -> Scenarios.peers(3), List.of());
-    long messages = subject.run(Scenarios.peers(3), Journal.NONE).net().servers().sent();
+    long messages =
+        subject.run(Scenarios.peers(3), Journal.NONE, subject.loop()).net().servers().sent();
     StepJudge judge = new StepJudge(Set.of(), Map.of());
 
     List<Integer> omitted = new ArrayList<>();

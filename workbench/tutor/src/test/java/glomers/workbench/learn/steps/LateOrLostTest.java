@@ -53,7 +53,9 @@ class LateOrLostTest {
   void a_value_that_arrives_within_a_minute_is_late(String habit, long wait, String arrival)
       throws Exception {
     Subject subject = subject(habit, wait);
-    List<String> why = LateValues.find(subject.program(), subject.run(CUT, Journal.NONE)).get(100L);
+    List<String> why =
+        LateValues.find(subject.program(), subject.run(CUT, Journal.NONE, subject.loop()))
+            .get(100L);
     assertThat(why).first().asString().endsWith(arrival);
     assertThat(why.get(1)).contains("ten seconds", "30.000 s");
   }
@@ -68,7 +70,8 @@ class LateOrLostTest {
   })
   void no_other_value_is_called_late(String habit, long wait) throws Exception {
     Subject subject = subject(habit, wait);
-    assertThat(LateValues.find(subject.program(), subject.run(CUT, Journal.NONE))).isEmpty();
+    assertThat(LateValues.find(subject.program(), subject.run(CUT, Journal.NONE, subject.loop())))
+        .isEmpty();
   }
 
   @Test

@@ -38,8 +38,11 @@ class RealRunTest {
   void a_program_that_ends_when_nobody_asks_passes_only_without_the_silence() throws Exception {
     Subject subject = Subjects.python("mistaken.py", "ends-in-silence", PATIENT, directory);
     RealRun run = RealRun.of(Scenarios.conversation());
-    assertThat(run.start(subject, own("short")).failure(JUDGE)).isEmpty();
-    assertThat(run.with(RealRun.Trait.SILENT).start(subject, own("silent")).failure(JUDGE))
+    assertThat(run.start(subject, own("short"), Journal.NONE).failure(JUDGE)).isEmpty();
+    assertThat(
+            run.with(RealRun.Trait.SILENT)
+                .start(subject, own("silent"), Journal.NONE)
+                .failure(JUDGE))
         .get()
         .extracting(Finding::kind)
         .isEqualTo("node-died");
@@ -57,7 +60,8 @@ class RealRunTest {
               Outcome run = simulated.run(scenario, Journal.NONE, loop);
               return TestRuns.observing(run, late, run.findings(), run.exceptions());
             });
-    RealRun.Completed ended = RealRun.of(Scenarios.full(Challenge.C3D, 0)).start(slow, own("3d"));
+    RealRun.Completed ended =
+        RealRun.of(Scenarios.full(Challenge.C3D, 0)).start(slow, own("3d"), Journal.NONE);
     assertThat(ended.isInDoubt(JUDGE)).isTrue();
     Finding wrong = new Finding(FindingKind.UNEXPECTED_VALUE, "n0 showed 424242");
     assertThat(ended.ran().outcome().isInDoubt(wrong)).isFalse();
@@ -76,7 +80,9 @@ class RealRunTest {
             LineProcess.command(LibraryNode.class));
     for (List<String> command : commands) {
       Subject subject = Subjects.process(command, PATIENT, directory);
-      assertThat(run.start(subject, own("run" + commands.indexOf(command))).failure(JUDGE))
+      assertThat(
+              run.start(subject, own("run" + commands.indexOf(command)), Journal.NONE)
+                  .failure(JUDGE))
           .as(command.toString())
           .isEmpty();
     }

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class TranscriptTest {
-  private final Transcript transcript = Transcript.ofOperations(EventLoop.virtual());
+  private final Transcript transcript = new Transcript(EventLoop.virtual(), Optional.empty());
 
   @Test
   void of_a_long_run_it_has_the_first_and_the_last_messages_and_marks_copies() {
