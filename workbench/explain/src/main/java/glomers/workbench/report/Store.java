@@ -3,6 +3,7 @@ package glomers.workbench.report;
 import glomers.workbench.text.Directories;
 import glomers.workbench.text.WholeFile;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ public record Store(Path root, Path directory) {
     try {
       Files.createDirectories(parent);
       String time = TIME.format(ZonedDateTime.now(ZoneOffset.UTC));
-      return Files.createDirectory(free(parent, time));
+      return createFree(parent, time);
     } catch (IOException e) {
       throw unwritable(root, e);
     }
@@ -164,12 +165,18 @@ public record Store(Path root, Path directory) {
     return said ? ((FileSystemException) e).getReason() : "can't create a directory in " + there;
   }
 
-  private static Path free(Path parent, String time) {
-    Path directory = parent.resolve(time);
-    for (int i = 1; Files.exists(directory); i++) {
-      directory = parent.resolve(time + "-" + i);
+  /**
+   * Another run may start at the same instant, so only creating a directory shows that its name was
+   * free.
+   */
+  private static Path createFree(Path parent, String time) throws IOException {
+    for (int i = 0; ; i++) {
+      try {
+        return Files.createDirectory(parent.resolve(i == 0 ? time : time + "-" + i));
+      } catch (FileAlreadyExistsException _) {
+        // Try the next name.
+      }
     }
-    return directory;
   }
 
   private static void link(Path link, Path target) {

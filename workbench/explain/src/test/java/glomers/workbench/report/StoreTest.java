@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +35,17 @@ class StoreTest {
     Path notes = Files.writeString(root.resolve("latest"), "my notes");
     end("mine");
     assertThat(notes).hasContent("my notes");
+  }
+
+  @Test
+  void runs_that_start_at_the_same_instant_get_a_directory_each() throws Exception {
+    Callable<Path> start = () -> Store.create(root, "mine").directory();
+
+    try (ExecutorService threads = Executors.newFixedThreadPool(8)) {
+      assertThat(threads.invokeAll(Collections.nCopies(1000, start)))
+          .extracting(Future::resultNow)
+          .doesNotHaveDuplicates();
+    }
   }
 
   /** The directory of a test that has ended. */
