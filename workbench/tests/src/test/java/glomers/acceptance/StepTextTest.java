@@ -15,8 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code learn} says about a step fits the way in which the program failed or passed it. */
 @Tag("slow")
 class StepTextTest {
-  private static final String FIELD = "private Node node;";
-  private static final String STORE = "values.add(value);";
+
   private static final String LOCKS = "both need the same lock";
   private static final String COMFORT = "This step goes beyond challenge 3a";
 
@@ -38,19 +37,7 @@ class StepTextTest {
 
   @Test
   void the_trace_of_a_missing_reply_shows_the_handler_that_returned_without_it() throws Exception {
-    String reply = "node.reply(request, new BroadcastOk());";
-    String waits =
-        """
-        if (node.peers().isEmpty() || node.peers().contains(request.src())) {
-          %s
-        } else {
-          node.rpc(node.peers().getFirst(), request.body(), BroadcastOk.class, Duration.ofSeconds(10))
-              .thenRun(() -> { %<s });
-        }
-        """
-            .formatted(reply);
-
-    assertThat(learn(correct().replace(reply, waits), "3c"))
+    assertThat(learn(replyingAfterPeer("true"), "3c"))
         .containsPattern(
             "n.: broadcast \\d+ from a client(.*\n)+ +\\d+  returns without replying to the client");
   }
@@ -58,20 +45,8 @@ class StepTextTest {
   @Test
   void the_trace_of_a_deferred_reply_goes_on_to_the_callback_that_could_have_sent_it()
       throws Exception {
-    String reply = "node.reply(request, new BroadcastOk());";
-    String defers =
-        """
-        if (node.peers().isEmpty() || node.peers().contains(request.src())) {
-          %s
-        } else {
-          node.rpc(node.peers().getFirst(), request.body(), BroadcastOk.class, Duration.ofSeconds(10))
-              .thenRun(() -> { if (values.isEmpty()) { %<s } });
-        }
-        """
-            .formatted(reply);
     String source =
-        correct()
-            .replace(reply, defers)
+        replyingAfterPeer("values.isEmpty()")
             .replace("node.peers().forEach(peer -> send(peer, value, 0));", "");
 
     assertThat(learn(source, "3c"))
@@ -81,15 +56,7 @@ class StepTextTest {
 
   @Test
   void a_race_with_a_timer_gets_the_text_on_locks_instead_of_that_on_partitions() throws Exception {
-    String source =
-        correct()
-            .replace(
-                FIELD,
-                FIELD + " private final java.util.List<Long> log = new java.util.ArrayList<>();")
-            .replace(STORE, STORE + " synchronized (log) { log.add(value); }")
-            .replace(
-                "this.node = node;",
-                "this.node = node; node.every(Duration.ofMillis(300), log::clear);");
+    String source = racingWithTimer("synchronized (log) { log.add(value); }");
 
     assertThat(learn(source, "3c"))
         .contains("fails   survives a partition", LOCKS)
@@ -100,15 +67,7 @@ class StepTextTest {
   void only_a_race_that_needs_two_clients_goes_beyond_challenge_3a() throws Exception {
     String unlocked =
         Files.readString(Programs.HOME.resolve("docs/mistakes/3a-no-lock/BroadcastNode.java"));
-    String source =
-        correct()
-            .replace(
-                FIELD,
-                FIELD + " private final java.util.List<Long> log = new java.util.ArrayList<>();")
-            .replace(STORE, STORE + " log.add(value);")
-            .replace(
-                "this.node = node;",
-                "this.node = node; node.every(Duration.ofMillis(300), log::clear);");
+    String source = racingWithTimer("log.add(value);");
 
     assertThat(learn(unlocked, "3a")).contains(COMFORT).doesNotContain(LOCKS);
     assertThat(learn(source, "3c"))
@@ -123,6 +82,34 @@ class StepTextTest {
     assertThat(Ladder.ofProcesses(Challenge.C3C).steps().stream().map(Step::sentence))
         .contains("survives loss and other faults")
         .noneMatch(it -> it.contains("long partitions"));
+  }
+
+  /** Returns a program that answers a client after a peer has replied, if a condition holds. */
+  private static String replyingAfterPeer(String condition) throws Exception {
+    String reply = "node.reply(request, new BroadcastOk());";
+    String deferred =
+        """
+        if (node.peers().isEmpty() || node.peers().contains(request.src())) {
+          %1$s
+        } else {
+          node.rpc(node.peers().getFirst(), request.body(), BroadcastOk.class, Duration.ofSeconds(10))
+              .thenRun(() -> { if (%2$s) { %1$s } });
+        }
+        """
+            .formatted(reply, condition);
+    return correct().replace(reply, deferred);
+  }
+
+  /** Returns a program whose timer clears a list without a lock, while a handler uses that list. */
+  private static String racingWithTimer(String use) throws Exception {
+    return correct()
+        .replace(
+            "private Node node;",
+            "private Node node; private final List<Long> log = new java.util.ArrayList<>();")
+        .replace("values.add(value);", "values.add(value); " + use)
+        .replace(
+            "this.node = node;",
+            "this.node = node; node.every(Duration.ofMillis(300), log::clear);");
   }
 
   private static String correct() throws Exception {

@@ -46,13 +46,12 @@ final class PageData {
     Opponent first = puzzle.map(it -> ours.get(it.program())).or(() -> own).orElseThrow();
     Rules rules = puzzle.map(Puzzle::rules).orElse(first.rules);
     Opponent.Version version = first.latest();
+    if (query.containsKey("shrink")) {
+      List<Move> fewer = new ShorterWin(version.with(rules), moves).find().orElse(List.of());
+      return Map.of("moves", fewer.stream().map(Move::toString).toList());
+    }
     Game played = version.play(rules, moves);
     Position position = played.position();
-    if (query.containsKey("shrink")) {
-      return Map.of(
-          "moves",
-          new ShorterWin(played).find().map(Move::join).map(Move::split).orElse(List.of()));
-    }
     boolean isFinished = puzzle.filter(it -> it.isFinishedBy(position)).isPresent();
     List<Object> games = new ArrayList<>(List.of(game(first, version, position)));
     String against = query.getOrDefault("against", isFinished ? puzzle.get().cure() : "");

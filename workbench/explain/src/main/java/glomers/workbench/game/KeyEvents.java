@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class KeyEvents {
   private static final int MAX_DETAILS = 6;
 
-  /** How many tries and losses are chosen for their own sake. A {@link Cause} counts them all. */
+  /** Limits the losses and the further tries that get a row. A {@link Cause} counts them all. */
   private static final int MAX_TRIES = 5;
 
   final String value;

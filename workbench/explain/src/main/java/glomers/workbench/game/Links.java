@@ -160,8 +160,8 @@ final class Links {
       drawn.add(message);
       if (isLost) {
         message.ended.marks.add(Mark.LOSS);
-        List<String> lost = carried(message).isEmpty() ? List.of("") : carried(message);
-        for (String value : lost) {
+        List<String> values = carried(message);
+        for (String value : values.isEmpty() ? List.of("") : values) {
           message.ended.lostValues.add(List.of(value, packet.src()));
           message.ended.lostValues.add(List.of(value, packet.dest()));
         }

@@ -21,9 +21,13 @@ public final class ShorterWin {
   private final List<Move> moves; // those before the end
   private long work;
 
+  public ShorterWin(Setup setup, List<Move> winning) {
+    this.setup = setup;
+    moves = winning.stream().takeWhile(it -> it.kind() != Kind.END).toList();
+  }
+
   public ShorterWin(Game won) {
-    setup = won.setup;
-    moves = won.applied.stream().takeWhile(it -> it.kind() != Kind.END).toList();
+    this(won.setup, won.applied);
   }
 
   /** Whether the moves also win if their crashes are left out. */

@@ -58,7 +58,6 @@ final class Timeline {
   private final IntFunction<Optional<Watch>> watches; // by the event's number
   private final List<Event> kept = new ArrayList<>(); // of all moves
   private Optional<Watch> running = Optional.empty();
-
   private int numbers;
   private final List<Row> rows = new ArrayList<>();
   private final List<Event> events = new ArrayList<>(); // of the current move
@@ -78,10 +77,9 @@ final class Timeline {
     final Set<Mark> marks = EnumSet.noneOf(Mark.class);
     List<String> carried = List.of();
     final Set<List<String>> sentValues = new LinkedHashSet<>(); // pairs of a value and its receiver
-    // Of each lost message: pairs of a value that it carries or answers, or "", and either end.
+    // Pairs of a value in a lost message and each end of its link. "" stands for no value.
     final Set<List<String>> lostValues = new LinkedHashSet<>();
     int number; // counts the game's examined events
-
     int origin = -1; // the number of the event that sent its message, or set its timer
     SourceLocation line = SourceLocation.NONE; // where its timer was set
     String peer = ""; // the sender of its message, or the node whose reply has timed out
@@ -202,7 +200,6 @@ final class Timeline {
       current =
           new Event(isExamining() ? kind : Row.Kind.OMITTED, List.of(nodes), loop.now(), title);
       current.number = ++numbers;
-
       events.add(current);
     }
     return current;

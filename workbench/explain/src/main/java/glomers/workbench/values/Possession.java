@@ -129,7 +129,10 @@ public final class Possession {
     }
   }
 
-  /** Like {@link #of}, for drawings: an interval begins when the node could handle the value. */
+  /**
+   * Returns when a node had a value, in order, for drawings. An interval begins when the node could
+   * handle the value, and has no length if the node crashed at that instant.
+   */
   List<Holding> shown(String node, long value) {
     return lives.get(node).stream()
         .filter(life -> life.since(value) != NEVER)

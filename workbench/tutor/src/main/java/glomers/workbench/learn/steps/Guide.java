@@ -27,7 +27,7 @@ public record Guide(String task, List<String> hints, Optional<String> javaHint) 
               "Your node may send more values while it waits for a reply. Which values does that reply"
                   + " acknowledge?"));
 
-  /** The guide for state that threads share without a lock, unless it takes several clients. */
+  /** The guide for a missing lock, wherever the step's own guide would be about something else. */
   static final Guide LOCKS =
       new Guide(
           "Handlers, timers and callbacks run on several threads. If one of them can change some state while another uses it, both need the same lock.",

@@ -51,17 +51,12 @@ final class MessageTally implements Journal {
   @Override
   public void add(Entry entry) {}
 
-  /**
-   * Returns a further line with the share of repeats, if they alone miss a target; otherwise "".
-   */
+  /** Returns a line with the share of repeats if the target is met without them; otherwise "". */
   String repeats(long operations, double target) {
     double share = repeats.counts().retries() / (double) requests;
     boolean isDecisive = share > 0 && total * (1 - share) / operations < target;
-    return isDecisive
-        ? "\n"
-            + (int) (100 * share + 0.5)
-            + "% of the requests between nodes repeat an earlier one."
-        : "";
+    String text = "% of the requests between nodes repeat an earlier one.";
+    return isDecisive ? "\n" + Math.round(100 * share) + text : "";
   }
 
   /** Returns the lines of a table with a row for each type, the most frequent first. */

@@ -85,7 +85,11 @@ public record RealRun(
     return has(Trait.FINDS_ENDLESS_VALUES) ? new EndlessValues(scenario.nodeIds()) : entry -> {};
   }
 
-  /** Runs the program to completion, and reports each message to {@code observer}. */
+  /**
+   * Runs the program to completion, and reports each message to {@code observer}.
+   *
+   * @param directory an empty directory for the run's messages and logs
+   */
   public Completed start(Subject subject, Path directory, Journal observer)
       throws IOException, InterruptedException {
     CounterexampleFiles files = new CounterexampleFiles(directory);
