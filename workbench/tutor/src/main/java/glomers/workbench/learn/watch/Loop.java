@@ -2,6 +2,7 @@ package glomers.workbench.learn.watch;
 
 import glomers.workbench.learn.LadderText;
 import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.text.FileError;
 import glomers.workbench.text.Line;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
@@ -177,7 +178,7 @@ public final class Loop {
         climb.lookBeyond();
       } catch (IOException e) {
         if (!Thread.currentThread().isInterrupted()) { // otherwise the next climb writes the files
-          out.println(e.getMessage());
+          out.println(FileError.text(e));
         }
       }
       return null;

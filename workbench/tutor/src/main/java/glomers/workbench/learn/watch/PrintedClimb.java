@@ -16,6 +16,7 @@ import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.report.CostTable;
 import glomers.workbench.report.Results;
+import glomers.workbench.text.FileError;
 import glomers.workbench.text.Lines;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -96,6 +97,20 @@ public final class PrintedClimb implements Climb.Listener {
     FileChannel lock = DirectoryLock.acquire(directory);
     try (lock) {
       return runLocked(sinceMillis, timeSuffix);
+    } catch (IOException e) {
+      if (!Thread.currentThread().isInterrupted()) { // otherwise a save or a stop has caused it
+        showError(e);
+      }
+      throw e;
+    }
+  }
+
+  private void showError(IOException error) {
+    try {
+      progress.climbed(0);
+      page.showBroken(List.of("The attempt could not be finished", FileError.text(error)));
+    } catch (IOException e) {
+      error.addSuppressed(e);
     }
   }
 

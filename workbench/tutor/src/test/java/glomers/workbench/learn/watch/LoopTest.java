@@ -87,6 +87,22 @@ class LoopTest {
     assertThat(quit()).isEqualTo(Loop.End.PASSED);
   }
 
+  @Test
+  void after_an_error_with_a_file_the_page_shows_that_error_instead_of_a_running_attempt()
+      throws Exception {
+    Path results = directory.resolve("learn");
+    Files.createDirectories(results.resolve("counterexample.html/in the way"));
+
+    run(loop(Optional.empty()));
+    screen.until(KEYS);
+
+    assertThat(results.resolve("data.js"))
+        .content()
+        .contains("The attempt could not be finished", "counterexample.html")
+        .doesNotContain("climbing");
+    assertThat(quit()).isEqualTo(Loop.End.FAILED);
+  }
+
   @Tag("slow")
   @Test
   void processes_that_survive_crashes_are_told_that_a_missing_fsync_does_not_show()
