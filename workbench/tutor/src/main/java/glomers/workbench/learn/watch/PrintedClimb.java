@@ -108,7 +108,7 @@ public final class PrintedClimb implements Climb.Listener {
   private void showError(IOException error) {
     try {
       progress.climbed(0);
-      page.showBroken(List.of("The attempt could not be finished", FileError.text(error)));
+      page.showBroken(List.of("The workbench can't read or write a file", FileError.text(error)));
     } catch (IOException e) {
       error.addSuppressed(e);
     }

@@ -98,7 +98,7 @@ class LoopTest {
 
     assertThat(results.resolve("data.js"))
         .content()
-        .contains("The attempt could not be finished", "counterexample.html")
+        .contains("read or write a file", "counterexample.html")
         .doesNotContain("climbing");
     assertThat(quit()).isEqualTo(Loop.End.FAILED);
   }
