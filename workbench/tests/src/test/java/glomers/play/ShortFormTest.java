@@ -62,46 +62,30 @@ class ShortFormTest {
         .contains("A client gives 102 to n0");
   }
 
-  @Test
-  void of_two_losses_the_events_explain_that_of_a_node_that_never_crashed() throws Exception {
-    String moves =
-        "give n0; give n1; deliver n1-n2; deliver n1-n0; deliver n0-n1; cut n0-n2; wait long; crash n1; end";
-
-    assertThat(shortForm(threeTries(), moves))
-        .startsWith("101 and n2:")
-        .contains("false: tries < 3");
+  @ParameterizedTest
+  @CsvSource({
+    "give n0; give n1; deliver n1-n2; deliver n1-n0; deliver n0-n1; cut n0-n2; wait long; crash n1; end, 101 and n2:",
+    "give n0; deliver all; deliver all; crash n1; give n0; cut n0-n1; wait long; end, 102 and n1:"
+  })
+  void of_two_losses_the_events_explain_the_one_that_no_crash_caused(String moves, String subject)
+      throws Exception {
+    assertThat(shortForm(threeTries(), moves)).startsWith(subject).contains("false: tries < 3");
   }
 
   @ParameterizedTest
   @CsvSource({"give n0; cut n0-n1; wait; wait; end", "give n0; wait; wait; cut n0-n1; end"})
   void every_try_and_every_loss_is_counted(String moves) throws Exception {
-    write(threeTries());
-    assertThat(CommandRun.of(directory, "play", "mine", "--moves", moves).output())
+    assertThat(play(threeTries(), moves))
         .contains("3 messages to n1 contained 101, and the network lost all of them.");
   }
 
   @Test
   void tries_are_counted_even_if_a_move_has_too_many_events_to_examine() throws Exception {
-    write(
-        threeTries()
-            .replace("tries < 3", "tries < 30_000")
-            .replace("ofMillis(500)", "ofMillis(1)"));
-    assertThat(
-            CommandRun.of(
-                    directory, "play", "mine", "--moves", "cut n0-n1; give n0; wait long; end")
-                .output())
+    String source =
+        threeTries().replace("tries < 3", "tries < 30_000").replace("ofMillis(500)", "ofMillis(1)");
+
+    assertThat(play(source, "cut n0-n1; give n0; wait long; end"))
         .contains("30000 messages to n1 contained 101, and the network lost all of them.");
-  }
-
-  @Test
-  void of_two_losses_on_a_crashed_node_the_events_explain_the_one_that_the_crash_did_not_cause()
-      throws Exception {
-    String moves =
-        "give n0; deliver all; deliver all; crash n1; give n0; cut n0-n1; wait long; end";
-
-    assertThat(shortForm(threeTries(), moves))
-        .startsWith("102 and n1:")
-        .contains("false: tries < 3");
   }
 
   @Test
@@ -123,17 +107,9 @@ class ShortFormTest {
     assertThat(shortForm(pulls, "give n0; wait; drop n1-n0; drop n1-n2; end"))
         .contains("You drop pull from n1 to n0");
 
-    Files.writeString(
-        directory.resolve("mine/BroadcastNode.java"),
-        pulls.replace("runLater(Duration.ofSeconds(1)", "every(Duration.ofSeconds(1)"));
-    assertThat(
-            CommandRun.of(
-                    directory,
-                    "play",
-                    "mine",
-                    "--moves",
-                    "give n0; wait; drop n1-n0; drop n1-n2; end")
-                .output())
+    String keepsPulling =
+        pulls.replace("runLater(Duration.ofSeconds(1)", "every(Duration.ofSeconds(1)");
+    assertThat(play(keepsPulling, "give n0; wait; drop n1-n0; drop n1-n2; end"))
         .contains("n1 got 101 from")
         .doesNotContain("came too late");
   }
@@ -209,12 +185,15 @@ class ShortFormTest {
 
   private void write(String source) throws Exception {
     Files.writeString(
-        Files.createDirectory(directory.resolve("mine")).resolve("BroadcastNode.java"), source);
+        Files.createDirectories(directory.resolve("mine")).resolve("BroadcastNode.java"), source);
+  }
+
+  private String play(String source, String moves) throws Exception {
+    write(source);
+    return CommandRun.of(directory, "play", "mine", "--moves", moves).output();
   }
 
   private String shortForm(String source, String moves) throws Exception {
-    write(source);
-    String output = CommandRun.of(directory, "play", "mine", "--moves", moves).output();
-    return output.split("The events that concern ", 2)[1];
+    return play(source, moves).split("The events that concern ", 2)[1];
   }
 }

@@ -6,7 +6,7 @@ import glomers.workbench.game.Game;
 import glomers.workbench.game.Move;
 import glomers.workbench.game.Position;
 import glomers.workbench.game.Position.Result;
-import glomers.workbench.game.Rules;
+import glomers.workbench.game.Setup;
 import glomers.workbench.game.ShorterWin;
 import glomers.workbench.guard.StandardStreams;
 import glomers.workbench.text.Lines;
@@ -32,8 +32,9 @@ public final class GameText {
     int number = Puzzle.ALL.indexOf(puzzle) + 1;
     say("Puzzle %s: %s (%s)".formatted(number, puzzle.title(), puzzle.program()));
     say("Goal: " + puzzle.goal() + "\n");
-    Position position =
-        play(Opponent.ours().get(puzzle.program()), puzzle.rules(), moves, shrinks).position();
+    Opponent opponent = Opponent.ours().get(puzzle.program());
+    Setup setup = opponent.latest().with(puzzle.rules());
+    Position position = play(opponent, setup, moves, shrinks).position();
     Puzzle.Ending ending = puzzle.ending();
     if (puzzle.isFinishedBy(position)) {
       say("\n" + ending.lesson() + ". " + ending.cause() + "\n\n" + ending.remedy());
@@ -51,17 +52,18 @@ public final class GameText {
   /** The same for a free game. */
   public static int print(Opponent opponent, List<Move> moves, boolean shrinks)
       throws UserException {
-    Game game = play(opponent, opponent.rules, moves, shrinks);
-    Cause.of(game, opponent.latest().watcher()).ifPresent(GameText::printEvents);
+    Opponent.Version version = opponent.latest();
+    Game game = play(opponent, version.with(opponent.rules), moves, shrinks);
+    Cause.of(game, version.watcher()).ifPresent(GameText::printEvents);
     opponent.advice(game).map("\n"::concat).ifPresent(System.out::println);
     return status(game.position());
   }
 
   /** Prints a game up to its verdict, and on request a shorter win. Returns the last of them. */
-  private static Game play(Opponent opponent, Rules rules, List<Move> moves, boolean shrinks)
+  private static Game play(Opponent opponent, Setup setup, List<Move> moves, boolean shrinks)
       throws UserException {
     GameText text = new GameText();
-    Game game = Game.play(opponent.latest().with(rules), moves, text::printNew);
+    Game game = Game.play(setup, moves, text::printNew);
     Position position = game.position();
     opponent.requireNotRefused(position);
     text.printRest(position);
@@ -78,7 +80,7 @@ public final class GameText {
         fewer
             .map(it -> "\nA shorter game also wins: " + Move.join(it) + "\n")
             .orElse("\nThe workbench found no move to leave out."));
-    return fewer.isPresent() ? play(opponent, rules, fewer.get(), false) : game;
+    return fewer.isPresent() ? play(opponent, setup, fewer.get(), false) : game;
   }
 
   /** Prints the events that explain a win. */

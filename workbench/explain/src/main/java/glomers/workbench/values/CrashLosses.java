@@ -177,6 +177,7 @@ record CrashLosses(Question question, Calls calls, Dissemination dissemination, 
    */
   Fact afterCrashes(Map<String, Long> lastSent, long patience, Fact silence) {
     long last = Collections.max(lastSent.values());
+    // The facts of a crash are placed up to a nanosecond after its time, so this one needs two.
     return lastSent.entrySet().stream()
         .flatMap(it ->
             dissemination

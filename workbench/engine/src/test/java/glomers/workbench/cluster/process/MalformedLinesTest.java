@@ -17,9 +17,9 @@ class MalformedLinesTest {
       })
   void the_hint_fits_the_line(String line, String hint) {
     byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
+    String shown = line.startsWith("{") ? line : '"' + line + '"';
     assertThat(new MalformedLines("n0").text(3, bytes, "not a JSON object"))
-        .startsWith("line 3 of n0's STDOUT is not a message (not a JSON object): ")
-        .contains((line.startsWith("{") ? line : '"' + line + '"') + "\n")
+        .startsWith("line 3 of n0's STDOUT is not a message (not a JSON object): " + shown + "\n")
         .contains(hint);
   }
 
