@@ -17,6 +17,9 @@ public final class ProgramFrames {
 
   private static final Map<String, Boolean> HOLDS_PROGRAM = new ConcurrentHashMap<>(); // by class
 
+  /** By class. A game filters a whole stack at every send and timer. */
+  private static final Map<String, Boolean> IS_OF_PROGRAM = new ConcurrentHashMap<>();
+
   /** Stands in the names of methods that a rewritten program has in addition to its own. */
   public static final String ADDED = "$probed";
 
@@ -66,9 +69,14 @@ public final class ProgramFrames {
 
   private static Stream<StackTraceElement> ofProgram(StackTraceElement[] stack) {
     return Arrays.stream(stack)
-        .filter(frame -> !isLibrary(frame.getClassName()) && !isOurs(frame.getClassName()))
         .filter(frame -> !frame.getClassName().contains("$$Lambda")) // generated, without a source
+        .filter(frame ->
+            IS_OF_PROGRAM.computeIfAbsent(frame.getClassName(), ProgramFrames::isOfProgram))
         .filter(frame -> !frame.getMethodName().contains(ADDED));
+  }
+
+  private static boolean isOfProgram(String className) {
+    return !isLibrary(className) && !isOurs(className);
   }
 
   /** An exception of the program, and where the program's code threw it. */
