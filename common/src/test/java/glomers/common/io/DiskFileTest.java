@@ -3,7 +3,6 @@ package glomers.common.io;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -60,8 +59,7 @@ class DiskFileTest {
 
   @Test
   void a_directory_that_can_not_be_synced_still_keeps_the_lines() throws Exception {
-    directory.toFile().setReadable(false, false);
-    assumeFalse(Files.isReadable(directory), "this user can open any directory");
+    directory.toFile().setReadable(false, false); // stops every user but root
     DiskFile files = new DiskFile(directory);
     files.add("7");
     files.sync();

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -26,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  * {@code docs/grade.sh} with a small script in place of the workbench. It hides the temporary
  * directories, so the workbook is elsewhere.
  */
+@Tag("slow")
 class GradeScriptTest {
   /** Prints its arguments, and which of its streams, and {@code /dev/tty}, are a terminal. */
   private static final String WORKBENCH =

@@ -2,7 +2,7 @@ package glomers.workbench.correct;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ public final class Scripts {
 
   /** Skips a test if there is no Python. */
   public static void assumePython() {
-    assumeThat(hasPython()).as("python3 is on PATH, which these programs need").isTrue();
+    assumeTrue(hasPython(), "these programs need python3 on the PATH");
   }
 
   /** Whether there is a Python to run scripts with. */

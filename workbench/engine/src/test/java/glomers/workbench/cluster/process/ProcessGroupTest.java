@@ -1,8 +1,8 @@
 package glomers.workbench.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.workbench.machine.Daemon;
 import glomers.workbench.machine.Ended;
@@ -13,9 +13,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("environment")
 class ProcessGroupTest {
   /** A wrapper script that prints a line when its program runs, and does not end. */
   private static final List<String> WRAPPER =
@@ -79,7 +81,7 @@ class ProcessGroupTest {
 
   @Test
   void the_usage_of_a_wrapper_includes_its_program() throws Exception {
-    assumeThat(Proc.SYSTEM.read("self/status")).as("only /proc tells the memory").isPresent();
+    assumeTrue(Proc.SYSTEM.read("self/status").isPresent(), "only /proc tells the memory");
     ProcessHandle wrapper = startWrapper().handle();
     ProcessHandle program = programOf(wrapper);
     double one = ProcessTree.of(program).residentMegabytes().orElseThrow(); // first, since it grows
