@@ -1,5 +1,5 @@
 """A solution of 3c with one mistake that only a process can make, which its argument names. Wrong on purpose."""
-import io, json, os, signal, sys, threading, time
+import io, json, os, select, signal, sys, threading, time
 
 mistake = sys.argv[1] if len(sys.argv) > 1 else "none"
 me, peers, values, lacking = None, [], [], {}
@@ -52,9 +52,15 @@ def tell(value):
         send(peer, {"type": "broadcast", "message": value, "msg_id": value + 1})
 
 
+def is_input_closed():
+    stdin = select.poll()
+    stdin.register(0, select.POLLIN)
+    return any(events & select.POLLHUP for _, events in stdin.poll(0))
+
+
 def read(request):
-    if mistake == "answers late":
-        time.sleep(2.8)  # STDIN is closed after 2 s, and its answers count until 3 s
+    while mistake == "answers late" and not is_input_closed():
+        time.sleep(0.1)  # an answer counts for one more second
     reply(request, "read_ok", messages=values)
 
 

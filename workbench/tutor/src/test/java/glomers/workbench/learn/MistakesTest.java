@@ -3,6 +3,7 @@ package glomers.workbench.learn;
 import static glomers.workbench.golden.GoldenFile.assertGolden;
 import static glomers.workbench.learn.Climbs.text;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import glomers.workbench.faulty.FaultyNode;
 import glomers.workbench.gallery.BatchingNode;
@@ -17,7 +18,9 @@ import glomers.workbench.learn.steps.Check;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.Step;
 import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.learn.steps.StepResult;
 import glomers.workbench.learn.steps.Subject;
+import glomers.workbench.lines.LineProcess;
 import glomers.workbench.lines.Overlapping;
 import glomers.workbench.run.Timeouts;
 import glomers.workbench.scenario.Challenge;
@@ -37,9 +40,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Each mistake in the catalogue stops the ladder at its step, with words that name it. */
 @Tag("golden")
 class MistakesTest {
-  /** Shorter than those of Maelstrom, so that tests of silent programs end sooner. */
-  private static final Timeouts SHORT_TIMEOUTS =
-      new Timeouts(Scenario.seconds(8), Scenario.seconds(1.5), Scenario.seconds(5));
+  private static final long PATIENCE = Scenario.seconds(120);
+
+  /** How often a crashing process climbs if a busy machine leaves its step undecided. */
+  private static final int MAX_CLIMBS = 3;
 
   /**
    * The families that don't climb, or that need the command line or the processors to themselves.
@@ -100,11 +104,7 @@ class MistakesTest {
   }
 
   static void assertClimb(Row row, Path directory) throws Exception {
-    Subject subject = subject(row, directory);
-    StepReport last =
-        subject.inProcess().isPresent()
-            ? Climbs.last(ladder(row), subject, directory)
-            : Climbs.lastIfBusy(false, ladder(row), subject, directory);
+    StepReport last = climb(row, directory);
     String text = text(last).replace(directory.resolve("target") + "/", "") + "\n";
     assertThat(last.step().id()).as(text).isEqualTo(row.step());
     if (row.isCorrect()) {
@@ -115,6 +115,53 @@ class MistakesTest {
       Climbs.failure(last);
       assertThat(text).contains(row.words());
     }
+  }
+
+  private static StepReport climb(Row row, Path directory) throws Exception {
+    Ladder ladder = ladder(row);
+    Subject subject = subject(row, directory);
+    return switch (row.family()) {
+      case FAULTY -> Climbs.lastIfBusy(false, ladder, subject, directory);
+      case MISTAKEN_PY, SPINNING_PY -> climbPatiently(row, ladder, subject, directory);
+      case CRASHING_PY -> climbUntilDecided(ladder, subject, directory);
+      default -> Climbs.last(ladder, subject, directory);
+    };
+  }
+
+  /** Runs the steps before the row's own with timeouts that even a busy machine meets. */
+  private static StepReport climbPatiently(Row row, Ladder ladder, Subject subject, Path directory)
+      throws Exception {
+    List<Step> earlier = ladder.steps().subList(0, ladder.steps().size() - 1);
+    if (!earlier.isEmpty()) {
+      Timeouts patient = new Timeouts(PATIENCE, PATIENCE, Timeouts.MAELSTROM.recoveryNanos());
+      Subject unhurried = Subjects.python("mistaken.py", row.mistake(), patient, directory);
+      StepReport last =
+          Climbs.lastIfBusy(false, new Ladder(ladder.challenge(), earlier), unhurried, directory);
+      if (last.stops()) {
+        return last;
+      }
+    }
+    return Climbs.lastIfBusy(false, Climbs.only(ladder, row.step()), subject, directory);
+  }
+
+  /**
+   * A crash's schedule leaves a node two seconds to restart, which no timeout can stretch. So this
+   * relies on {@code learn} to notice a delay that may explain a failure.
+   */
+  private static StepReport climbUntilDecided(Ladder ladder, Subject subject, Path directory)
+      throws Exception {
+    for (int climbs = 0; climbs < MAX_CLIMBS; climbs++) {
+      StepReport last = Climbs.last(ladder, subject, directory);
+      if (!(last.result() instanceof StepResult.Undecided)) {
+        return last;
+      }
+    }
+    return abort("the machine is too busy to restart a node in time");
+  }
+
+  /** A node gets all the time it needs to start, unless its mistake is never to answer init. */
+  private static Timeouts timeouts(Row row) {
+    return row.step().equals("init") ? Timeouts.MAELSTROM : LineProcess.PATIENT;
   }
 
   private static Subject subject(Row row, Path logs) {
@@ -128,9 +175,8 @@ class MistakesTest {
       case CURSOR -> Subjects.simulated("mine", () -> new CursorNode(mistake));
       case EDGE -> Subjects.simulated("mine", () -> new EdgeNode(mistake));
       case FAULTY -> Subjects.lines(() -> new FaultyNode(mistake));
-      case MISTAKEN_PY, SPINNING_PY ->
-          Subjects.python("mistaken.py", mistake, SHORT_TIMEOUTS, logs);
-      case CRASHING_PY -> Subjects.python("crashing.py", mistake, Timeouts.MAELSTROM, logs);
+      case MISTAKEN_PY, SPINNING_PY -> Subjects.python("mistaken.py", mistake, timeouts(row), logs);
+      case CRASHING_PY -> Subjects.python("crashing.py", mistake, LineProcess.PATIENT, logs);
       case DOCS, WRONG -> throw new IllegalArgumentException(row + " is a project");
     };
   }

@@ -19,16 +19,20 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,12 +48,20 @@ class LoopTest {
   private Path program;
   private final BlockingQueue<Character> keys = new LinkedBlockingQueue<>();
   private long saves;
-  private CompletableFuture<Loop.End> end;
+  private final ExecutorService loops = Executors.newSingleThreadExecutor();
+  private Future<Loop.End> end;
 
   @BeforeEach
   void save() throws IOException {
     program = directory.resolve("program");
     save("never stores");
+  }
+
+  /** A test that fails leaves its loop running, which still writes to the directory. */
+  @AfterEach
+  void end_the_loop() {
+    loops.shutdownNow();
+    loops.close();
   }
 
   @Test
@@ -126,7 +138,7 @@ class LoopTest {
     Path code = Files.writeString(directory.resolve("main.go"), "package main\n");
     run(loop(new NamedMistake(program, List.of(code), List.of(program)), Optional.empty()));
     assertThat(screen.until(KEYS)).contains("Edit and rebuild your program to run");
-    Files.writeString(code, "package main // edited\n");
+    replace(code, "package main // edited\n");
     assertThat(screen.until("build it again.\n")).startsWith("It is older than main.go: ");
     save("none");
     assertThat(screen.until(KEYS)).contains("All steps pass.");
@@ -202,7 +214,7 @@ class LoopTest {
     keys.add('d');
     keys.add('n');
     assertThat(screen.until("Not shown.\n")).contains("Show it? y/n").doesNotContain("3a\n+");
-    Files.writeString(program, "implements NodeProgram\n");
+    save("implements NodeProgram\n");
     screen.until(KEYS);
     keys.add('d');
     keys.add('y');
@@ -372,20 +384,19 @@ class LoopTest {
   }
 
   private void run(Loop loop) {
-    end =
-        CompletableFuture.supplyAsync(() -> {
-          try {
-            return loop.run(false);
-          } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-          }
-        });
+    end = loops.submit(() -> loop.run(false));
   }
 
   /** Saves a program, later than the one before, even if the clock of the file system is coarse. */
   private void save(String mistake) throws IOException {
-    Files.writeString(program, mistake);
-    Files.setLastModifiedTime(program, FileTime.fromMillis(++saves * 1000));
+    replace(program, mistake);
+  }
+
+  /** Changes a file in one step, because a loop that looked in between would see two saves. */
+  private void replace(Path file, String text) throws IOException {
+    Path draft = Files.writeString(directory.resolve("draft"), text);
+    Files.setLastModifiedTime(draft, FileTime.fromMillis(++saves * 1000));
+    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** A program with the mistake that a file names. */
@@ -444,7 +455,13 @@ class LoopTest {
       notifyAll();
     }
 
-    /** Waits until a text is printed. Returns all that was printed since the last call. */
+    @Override
+    public synchronized void write(byte[] bytes, int offset, int length) {
+      printed.write(bytes, offset, length);
+      notifyAll();
+    }
+
+    /** Waits until a text is printed. Returns all from the previous text to the end of this one. */
     synchronized String until(String text) throws InterruptedException, TimeoutException {
       long begin = System.nanoTime();
       while (!printed.toString(StandardCharsets.UTF_8).contains(text)) {
@@ -454,8 +471,10 @@ class LoopTest {
         wait(1000);
       }
       String all = printed.toString(StandardCharsets.UTF_8);
+      int end = all.indexOf(text) + text.length();
       printed.reset();
-      return all;
+      printed.writeBytes(all.substring(end).getBytes(StandardCharsets.UTF_8));
+      return all.substring(0, end);
     }
   }
 }
