@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -44,6 +45,12 @@ class SearchTest {
 
     assertThat(game.status()).isEqualTo(1);
     assertThat(game.output()).contains(search.output().split("\n\n", -1)[1]);
+  }
+
+  @Test
+  void a_program_for_the_challenge_crash_meets_crashes_without_a_flag() throws Exception {
+    assertThat(run("simulate crash-disk --exhaustive --max-moves 1").output())
+        .containsIgnoringWhitespaces("and with crashes");
   }
 
   static Stream<String> solutionsThatSurviveFaults() {

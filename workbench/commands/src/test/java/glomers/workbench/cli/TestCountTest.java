@@ -43,6 +43,7 @@ class TestCountTest {
         .isEqualTo(directory.resolve("store/broadcast/latest").toRealPath())
         .isEqualTo(directory.resolve("store/dying/latest").toRealPath());
     assertThat(seed(directory.resolve("store/latest"))).isEqualTo(9);
+    assertThat(directory.resolve("store/latest/results.json")).content().contains("--seed 9");
   }
 
   @Test

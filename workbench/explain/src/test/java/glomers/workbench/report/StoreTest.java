@@ -31,6 +31,13 @@ class StoreTest {
   }
 
   @Test
+  void the_link_of_the_workload_follows_each_run() throws IOException {
+    end("mine");
+    Path second = end("other");
+    assertThat(latest("broadcast")).isEqualTo(second);
+  }
+
+  @Test
   void a_file_of_the_user_is_not_replaced_with_a_link() throws IOException {
     Path notes = Files.writeString(root.resolve("latest"), "my notes");
     end("mine");

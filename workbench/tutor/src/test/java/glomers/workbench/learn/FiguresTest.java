@@ -17,6 +17,7 @@ import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.scenario.ScenarioBuilder;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -59,6 +60,25 @@ class FiguresTest {
     StepReport report = climb("none", asProcess);
     assertThat(report.passed()).as(text(report)).isTrue();
     assertThat(text(report)).containsPattern(FIGURES);
+  }
+
+  @Test
+  void the_targets_are_judged_with_two_seeds() throws Exception {
+    Subject simulated = Subjects.mistaken("none");
+    List<Scenario> asked = new ArrayList<>();
+    Subjects.Runner small =
+        (scenario, journal, loop) -> {
+          asked.add(scenario);
+          return simulated.run(
+              ScenarioBuilder.of(Challenge.C3D).nodes(3).seconds(1).build(), journal, loop);
+        };
+
+    Climbs.last(LADDER, new Subjects.Fake(simulated.program(), small), directory);
+
+    assertThat(asked)
+        .filteredOn(it -> it.timeLimitNanos() == Scenario.seconds(20))
+        .extracting(Scenario::seed)
+        .containsExactly(0L, 1L);
   }
 
   @Test

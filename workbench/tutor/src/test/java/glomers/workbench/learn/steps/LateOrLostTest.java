@@ -60,6 +60,24 @@ class LateOrLostTest {
     assertThat(why.get(1)).contains("ten seconds", "30.000 s");
   }
 
+  @Test
+  void a_value_that_several_nodes_lack_is_late_until_the_last_of_them_has_it() throws Exception {
+    Scenario cut =
+        Scenarios.written(
+                3,
+                List.of(ScheduledOperation.broadcast(0, "n0", 100)),
+                List.of(new ScheduledFault(0, Scenario.seconds(20), Scenarios.cutOff(1, 3))))
+            .build();
+    Subject subject = subject("takes turns", 40_000);
+
+    assertThat(
+            LateValues.find(subject.program(), subject.run(cut, Journal.NONE, subject.loop()))
+                .get(100L))
+        .first()
+        .asString()
+        .endsWith("it would have reached n1, n2 by 50.000 s.");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "gives up, 250",
@@ -144,6 +162,11 @@ class LateOrLostTest {
     }
 
     private void spread(long value, Duration wait) {
+      if (habit.equals("takes turns")) {
+        node.runLater(wait, () -> node.send("n1", new Broadcast(value)));
+        node.runLater(wait.plusSeconds(10), () -> node.send("n2", new Broadcast(value)));
+        return;
+      }
       Body body =
           habit.equals("encodes") ? new Encoded("x".repeat((int) value)) : new Broadcast(value);
       node.peers().forEach(peer -> node.send(peer, body));
