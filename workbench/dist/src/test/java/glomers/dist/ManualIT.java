@@ -9,14 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** The manual in an unpacked package: its links, its files, and the first commands of chapters. */
 class ManualIT {
@@ -28,6 +27,19 @@ class ManualIT {
       Pattern.compile("(glomers new \\w+ (?:my|our)-\\w+ --from (?!my-|NAME)[\\w/-]+)");
   private static final Pattern FILE = Pattern.compile("(?<= )(docs|part-3.)(/[\\w./-]+)?");
 
+  private static final List<String> CHAPTERS =
+      List.of(
+          "setup",
+          "part-3a",
+          "part-3b",
+          "part-3c",
+          "side-by-side",
+          "maelstrom",
+          "experiments",
+          "alternatives",
+          "crash",
+          "beyond");
+
   @TempDir private static Path directory;
   private static Path home;
 
@@ -36,8 +48,15 @@ class ManualIT {
     Path archive = only(PACKAGES, "glomers-[0-9.]+\\.tar\\.gz").toAbsolutePath();
     bash(directory, "tar xzf '" + archive + "'");
     home = only(directory, "glomers-.*");
-    // Makes the archive of classes once. Otherwise, several chapters would each make it at once.
-    run("glomers learn 3a --once");
+    // These commands end before the optimizing compiler, or an archive of their classes, would pay.
+    // The launcher takes an empty archive for one that this JVM can't make.
+    Files.writeString(
+        Files.createDirectories(directory.resolve("jdk/bin")).resolve("script"),
+        "#!/bin/sh\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 \"$@\"\n"
+            .formatted(System.getProperty("java.home")));
+    bash(directory, "install jdk/bin/script jdk/bin/java");
+    String classes = "classes-" + System.getProperty("java.version") + ".jsa";
+    Files.createFile(home.resolve("workbench/commands/target").resolve(classes));
   }
 
   @Test
@@ -75,56 +94,36 @@ class ManualIT {
     }
   }
 
+  /** Runs each command once, and makes each project before its first use. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "setup",
-        "part-3a",
-        "part-3b",
-        "part-3c",
-        "crash",
-        "side-by-side",
-        "maelstrom",
-        "alternatives",
-        "beyond"
-      })
-  void the_first_commands_of_a_chapter_print_no_error(String chapter) throws Exception {
-    String page = Files.readString(home.resolve("manual").resolve(chapter + ".html"));
-    List<String> commands = new ArrayList<>();
-    found(BLOCK, page).stream().limit(2).forEach(block -> commands.addAll(found(COMMAND, block)));
-    assertThat(commands).isNotEmpty();
-    for (String copy : copyCommands(page)) {
-      String project = copy.split(" ", -1)[3];
-      Optional<String> firstUse = commands.stream().filter(it -> it.contains(project)).findFirst();
-      if (firstUse.isPresent() && !firstUse.get().startsWith("glomers new ")) {
-        run(copy); // the page makes this project outside those blocks
-      }
-    }
-    for (String command : commands) {
+  @FieldSource("CHAPTERS")
+  void a_chapters_copies_first_commands_and_experiments_print_no_error(String chapter)
+      throws Exception {
+    String page = page(chapter);
+    List<String> first =
+        found(BLOCK, page).stream()
+            .limit(2)
+            .flatMap(block -> found(COMMAND, block).stream())
+            .toList();
+    assertThat(first).isNotEmpty();
+    for (String command :
+        Stream.of(copyCommands(page), first, experiments(page))
+            .flatMap(List::stream)
+            .map(ManualIT::plain)
+            .distinct()
+            .toList()) {
       run(command);
     }
   }
 
   @Test
-  void the_copies_that_the_course_breaks_can_be_made_from_the_package() throws Exception {
-    List<String> commands = new ArrayList<>();
-    for (String chapter :
-        List.of(
-            "part-3a",
-            "part-3b",
-            "part-3c",
-            "side-by-side",
-            "maelstrom",
-            "experiments",
-            "alternatives",
-            "crash",
-            "beyond")) {
-      commands.addAll(copyCommands(Files.readString(home.resolve("manual/" + chapter + ".html"))));
+  void the_chapters_have_copies_and_experiments() throws IOException {
+    StringBuilder all = new StringBuilder();
+    for (String chapter : CHAPTERS) {
+      all.append(page(chapter));
     }
-    assertThat(commands).hasSize(13);
-    for (String command : commands) {
-      run(command.replace(" my-", " copy-"));
-    }
+    assertThat(copyCommands(all.toString())).hasSize(13);
+    assertThat(experiments(all.toString())).hasSize(10);
   }
 
   @Test
@@ -140,30 +139,29 @@ class ManualIT {
         .containsExactly("contents.html", "part-3c.html");
   }
 
-  @Test
-  void each_experiment_runs_from_the_package() throws Exception {
-    List<String> commands = new ArrayList<>();
-    for (String chapter : List.of("experiments", "crash")) {
-      String page = Files.readString(home.resolve("manual/" + chapter + ".html"));
-      for (String copy : copyCommands(page)) {
-        run(copy);
-      }
-      found(BLOCK, page).forEach(block -> commands.addAll(found(COMMAND, block)));
-    }
-    commands.removeIf(command -> !command.contains("docs/experiments/"));
-    assertThat(commands).hasSize(9);
-    for (String command : commands) {
-      run(command);
-    }
+  private static String page(String chapter) throws IOException {
+    return Files.readString(home.resolve("manual").resolve(chapter + ".html"));
+  }
+
+  /** Returns the commands of a page that name a file of the experiments. */
+  private static List<String> experiments(String page) {
+    return found(BLOCK, page).stream()
+        .flatMap(block -> found(COMMAND, block).stream())
+        .filter(command -> command.contains("docs/experiments/"))
+        .toList();
   }
 
   /** Returns the commands with which a page copies one of our programs. */
   private static List<String> copyCommands(String page) {
-    return found(COPY, page.replaceAll("</?span[^>]*>", ""));
+    return found(COPY, plain(page));
+  }
+
+  private static String plain(String html) {
+    return html.replaceAll("</?span[^>]*>", "");
   }
 
   private static void run(String html) throws Exception {
-    bash(home, "PATH=\"$PWD/bin:$PATH\"; " + text(html.replaceAll("</?span[^>]*>", "")));
+    bash(home, "JAVA_HOME=$PWD/../jdk PATH=$PWD/bin:$PATH; export JAVA_HOME; " + text(html));
   }
 
   private static boolean exists(Path page, String link) throws IOException {

@@ -44,8 +44,10 @@ class PackageIT {
   void an_unpacked_package_runs_from_a_link_on_the_path(boolean hasRuntime) throws Exception {
     install(hasRuntime);
     assertThat(run("glomers", "--version")).contains("glomers 1.");
-    assertThat(run("glomers", "compare"))
-        .contains("Each program passes the challenge that it is written for.");
+    if (hasRuntime == archive(true).isPresent()) { // the packages differ only in the runtime
+      assertThat(run("glomers", "compare"))
+          .contains("Each program passes the challenge that it is written for.");
+    }
     synchronized (FIVE_NODES) {
       assertThat(run("glomers", "test", "3c", "--time-limit", "4", "--seed", "1"))
           .contains("Everything looks good!");
@@ -55,7 +57,7 @@ class PackageIT {
     assertThat(run("glomers", "analyze", "store/latest/history.jsonl"))
         .contains("Everything looks good!");
     assertThat(run("glomers", "simulate", "3c", "--seeds", "5")).contains("All 5 runs are valid");
-    assertThat(run(1, "glomers", "compare", "--challenge", "crash"))
+    assertThat(run(1, "glomers", "compare", "--challenge", "crash", "--seed", "1"))
         .containsPattern("\ncrash-disk +valid ");
     assertThat(run("glomers", "test", "3a-queue", "--time-limit", "1", "--seed", "1"))
         .startsWith("3a-queue: 1 node");
@@ -97,7 +99,8 @@ class PackageIT {
       assertThat(run("glomers", "test", "--program", "my 3c", "--time-limit", "1", "--seed", "1"))
           .contains("Everything looks good!");
     }
-    assertThat(run("glomers", "compare", "--program", "my 3c")).contains("my 3c");
+    assertThat(run("glomers", "compare", "--program", "my 3c", "--challenge", "3c", "--seed", "1"))
+        .contains("my 3c");
     assertThatAnEditedPartIsTheOneThatRuns();
   }
 

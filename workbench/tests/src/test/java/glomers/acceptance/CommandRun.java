@@ -30,6 +30,15 @@ public record CommandRun(int status, String output) {
         status, output.toString(StandardCharsets.UTF_8).replace(directory + "/", ""));
   }
 
+  /** Runs a command of the manual, which begins with {@code ./glomers}, and has no quotes. */
+  public static CommandRun typed(Path directory, String command) throws Exception {
+    return of(directory, arguments(command).toArray(String[]::new));
+  }
+
+  static List<String> arguments(String command) {
+    return List.of(command.replace("./glomers ", "").split(" +", -1));
+  }
+
   /**
    * The beginning of a command that runs {@code glomers}, with the archive of its classes if they
    * are in a jar.

@@ -23,7 +23,7 @@ class CompareGridTest {
 
   @Test
   void the_first_command_shows_on_one_screen_what_flooding_costs_and_buys() throws Exception {
-    CommandRun run = CommandRun.of(directory, "compare");
+    CommandRun run = SharedRun.of("./glomers compare").run();
 
     assertThat(run.output().lines()).hasSizeLessThanOrEqualTo(31).allMatch(it -> it.length() <= 80);
     assertGolden("first-command", run.output());

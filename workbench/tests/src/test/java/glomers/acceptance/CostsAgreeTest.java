@@ -64,7 +64,7 @@ class CostsAgreeTest {
   @ParameterizedTest
   @ValueSource(strings = {"3a-queue", "3b", "3b-patient", "3c", "3e-batchtree", "crash-disk"})
   void our_solutions_keep_all_their_seeds(String program) throws Exception {
-    assertThat(run("learn " + program + " --once").output())
+    assertThat(SharedRun.of("./glomers learn " + program + " --once").run().output())
         .contains("All steps pass")
         .doesNotContain("to save time");
   }

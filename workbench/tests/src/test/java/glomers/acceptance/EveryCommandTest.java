@@ -90,8 +90,14 @@ class EveryCommandTest {
 
     runs.put("races", run(simulate + " --races"));
     runs.put("exhaustive", run(simulate + " --exhaustive --max-states 2000"));
-    runs.put("learn", run("learn " + program + " --once --challenge " + challenge.id()));
+    runs.put("learn", learn(program, challenge));
     return runs;
+  }
+
+  private CommandRun learn(String program, Challenge challenge) throws Exception {
+    return OurProgram.NAMES.contains(program)
+        ? SharedRun.of("./glomers learn " + program + " --once").run()
+        : run("learn " + program + " --once --challenge " + challenge.id());
   }
 
   /**

@@ -1,5 +1,6 @@
 package glomers.acceptance;
 
+import static glomers.docs.Shell.SHORT_RUN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -186,7 +187,7 @@ class NewProjectIT {
     assertThat(refused.output).contains(problem + ". Run: ");
     assertThat(refused.status).isEqualTo(1);
     String advice = refused.output.split(Pattern.quote(problem + ". Run: "))[1].strip();
-    Run advised = run(directory, "sh", "-c", advice + " -o");
+    Run advised = run(directory, "env", SHORT_RUN, "sh", "-c", advice + " -o");
     assertThat(advised.status).as(advised.output).isZero();
     assertThat(start(project)).isEqualTo(new Run(0, ""));
   }
@@ -223,8 +224,7 @@ class NewProjectIT {
 
   /** Runs Maven from another directory, as an IDE does. */
   private Run maven(String phase, Path project) throws Exception {
-    String shortRun = "JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1"; // for its tests' JVM, too
-    return run(directory, "env", shortRun, "mvn", "-o", "-B", "-f", project.toString(), phase);
+    return run(directory, "env", SHORT_RUN, "mvn", "-o", "-B", "-f", project.toString(), phase);
   }
 
   private static Run run(Path directory, String... command) throws Exception {

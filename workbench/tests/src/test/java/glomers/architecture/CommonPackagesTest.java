@@ -6,8 +6,10 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** How the packages of {@code common} depend on each other, on libraries and on other modules. */
+@ResourceLock(Workbook.IMPORT)
 class CommonPackagesTest {
 
   @Test

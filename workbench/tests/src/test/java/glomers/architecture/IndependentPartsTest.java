@@ -17,11 +17,13 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * A part can be read, run and changed alone. The rules are checked with all parts on the class
  * path.
  */
+@ResourceLock(Workbook.IMPORT)
 class IndependentPartsTest {
 
   @Test

@@ -31,12 +31,14 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Threads, time, randomness and IO come through the environment of a node, so that the same
  * compiled part runs as a process and simulated. This holds for the parts, and for the protocol and
  * the node on which they are built. The rules for the parts are stricter.
  */
+@ResourceLock(Workbook.IMPORT)
 class OwnNothingTest {
   private static final List<String> ALL = List.of("part3*", "common.protocol", "common.node");
 

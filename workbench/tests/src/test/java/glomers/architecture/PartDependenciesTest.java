@@ -3,7 +3,9 @@ package glomers.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
+@ResourceLock(Workbook.IMPORT)
 class PartDependenciesTest {
 
   @Test

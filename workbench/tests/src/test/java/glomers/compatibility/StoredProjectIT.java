@@ -1,5 +1,6 @@
 package glomers.compatibility;
 
+import static glomers.docs.Shell.SHORT_RUN;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -58,8 +59,7 @@ class StoredProjectIT {
 
     assertThat(glomers("new", "--update", name)).doesNotContain("kept");
 
-    assertThat(
-            run(project, "env", "JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1", "mvn", "-B", "verify"))
+    assertThat(run(project, "env", SHORT_RUN, "mvn", "-B", "verify"))
         .as(Promises.KEEP)
         .contains("Tests run: 10, Failures: 0, Errors: 0");
     Executables.make(project.resolve("node"));
@@ -147,7 +147,7 @@ class StoredProjectIT {
         Files.createSymbolicLink(borrowed.resolve(group.getFileName()), group);
       }
     }
-    run(project, "mvn", "-o", "-B", "-Dmaven.repo.local=" + borrowed, "compile");
+    run(project, "env", SHORT_RUN, "mvn", "-o", "-B", "-Dmaven.repo.local=" + borrowed, "compile");
     Executables.make(project.resolve("node"));
     run(project, "./node");
   }

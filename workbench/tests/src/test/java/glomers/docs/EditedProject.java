@@ -1,7 +1,15 @@
 package glomers.docs;
 
-import glomers.workbench.program.RepeatCommand;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import glomers.acceptance.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The project that a section of a page makes, and edits with blocks of the kind {@code diff
@@ -13,30 +21,35 @@ final class EditedProject {
   private EditedProject() {}
 
   /**
-   * Returns shell commands that make and edit the project, as the section does before this block.
+   * Makes and edits the projects, as the section does before a line of one of its blocks.
+   *
+   * @param lines how many lines of {@code fence} itself count
    */
-  static String commandsBefore(Fence fence) {
-    StringBuilder commands = new StringBuilder();
+  static void make(Fence fence, int lines, Path directory) throws Exception {
     String project = "";
     for (Fence block : Fence.of(fence.page())) {
-      if (block.line() < fence.line() && block.section().equals(fence.section())) {
-        for (String line : block.text().lines().map(it -> it.replaceFirst("^\\$ ", "")).toList()) {
-          if (line.startsWith(MAKES_PROJECT)) {
-            commands.append(line).append(" >/dev/null\n");
-            project = line.split(" ", -1)[3];
+      if (block.line() <= fence.line() && block.section().equals(fence.section())) {
+        long counted = block.line() < fence.line() ? Long.MAX_VALUE : lines;
+        for (String line : block.text().lines().limit(counted).toList()) {
+          String command = line.replaceFirst("^\\$ ", "");
+          if (command.startsWith(MAKES_PROJECT)) {
+            CommandRun.typed(
+                directory, command); // fails if it copies a project of the reader's own
+            project = command.split(" ", -1)[3];
           }
         }
         if (block.info().equals("diff project")) {
-          commands.append(edit(project, block));
+          edit(source(directory.resolve(project)), block);
         }
       }
     }
-    return commands.toString();
   }
 
-  /** Returns a shell word for the path of a project's program. */
-  static String source(String project) {
-    return "\"$(find " + project + "/src/main -name BroadcastNode.java)\"";
+  /** Returns the file of a project's program. */
+  static Path source(Path project) throws IOException {
+    try (Stream<Path> files = Files.walk(project.resolve("src/main"))) {
+      return files.filter(file -> file.endsWith("BroadcastNode.java")).findFirst().orElseThrow();
+    }
   }
 
   /** Returns the lines that a diff expects to find. */
@@ -57,14 +70,11 @@ final class EditedProject {
         .collect(Collectors.joining());
   }
 
-  /** The commands fail unless the program has the lines that the diff expects. */
-  private static String edit(String project, Fence diff) {
-    return """
-    file=%s old=%s new=%s
-    source=$(<"$file") && [[ $source == *"$old"* ]] || { echo "$file lacks $old"; exit 1; }
-    echo "${source%%%%"$old"*}$new${source#*"$old"}" >"$file"
-    """
-        .formatted(
-            source(project), RepeatCommand.quoted(before(diff)), RepeatCommand.quoted(after(diff)));
+  private static void edit(Path file, Fence diff) throws IOException {
+    String source = Files.readString(file);
+    assertThat(source).as(diff.place(0)).contains(before(diff));
+    Files.writeString(
+        file,
+        source.replaceFirst(Pattern.quote(before(diff)), Matcher.quoteReplacement(after(diff))));
   }
 }

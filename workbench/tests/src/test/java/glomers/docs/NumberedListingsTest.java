@@ -3,10 +3,12 @@ package glomers.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,9 +37,11 @@ class NumberedListingsTest {
   @ParameterizedTest
   @MethodSource("listings")
   void each_line_has_its_number_in_the_readers_copy(Fence listing) throws Exception {
-    String source = EditedProject.source(listing.info().substring(KIND.length()));
-    String script = EditedProject.commandsBefore(listing) + "awk '{ print NR $0 }' " + source;
-    assertThat(Shell.in(directory, Optional.empty()).run(script).lines())
+    Shell.in(directory, Optional.empty());
+    EditedProject.make(listing, 0, directory);
+    Path project = directory.resolve(listing.info().substring(KIND.length()));
+    List<String> lines = Files.readAllLines(EditedProject.source(project));
+    assertThat(IntStream.range(0, lines.size()).mapToObj(i -> (i + 1) + lines.get(i)))
         .as(listing.place(0))
         .containsSequence(listing.text().lines().toList());
   }

@@ -4,6 +4,7 @@ import static glomers.workbench.golden.GoldenFile.REWRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.CommandRun;
+import glomers.acceptance.SharedRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -26,9 +27,11 @@ class OutputsTest {
 
   private static final String PAGE = System.getProperty("glomers.docs.page", "");
 
-  /** A simulation that needs no shell and names no path. It runs in this JVM, which is warm. */
-  private static final Pattern SIMULATION =
-      Pattern.compile("\\./glomers (simulate|compare|learn)( [\\w,-]+)*");
+  /** A command that needs no shell. It runs in this JVM, which is warm. */
+  private static final Pattern PLAIN = Pattern.compile("\\./glomers( [\\w,./-]+)+");
+
+  /** A long command about our own programs, which other pages or tests also run. */
+  private static final Pattern SHARED = Pattern.compile("\\./glomers (compare|learn 3\\S+ --once)");
 
   @TempDir Path directory;
 
@@ -51,15 +54,23 @@ class OutputsTest {
     }
     Optional<Path> broken = BrokenPart.of(shown.fence(), directory.resolve("broken"));
     Shell shell = Shell.in(directory, broken);
-    String script = shown.before() + shown.command();
+    if (shown.fence().info().startsWith("console")) {
+      EditedProject.make(shown.fence(), shown.index() - 1, directory);
+    }
     String printed =
-        SIMULATION.matcher(script).matches() && broken.isEmpty() && !shown.isReal()
-            ? CommandRun.of(directory, script.replace("./glomers ", "").split(" ", -1)).output()
-            : shell.run(script);
+        PLAIN.matcher(shown.command()).matches() && broken.isEmpty() && !shown.isReal()
+            ? inThisJvm(shown.command()).output()
+            : shell.run(shown.command());
     if (REWRITE) {
       Output.rewrite(shown, shown.corrected(printed));
     } else {
       assertThat(shown.problem(printed)).as(printed).isEmpty();
     }
+  }
+
+  private CommandRun inThisJvm(String command) throws Exception {
+    return SHARED.matcher(command).matches()
+        ? SharedRun.of(command).run()
+        : CommandRun.typed(directory, command);
   }
 }

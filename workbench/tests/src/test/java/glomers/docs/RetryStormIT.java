@@ -1,5 +1,6 @@
 package glomers.docs;
 
+import static glomers.docs.Shell.SHORT_RUN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.commons.support.AnnotationSupport.findAnnotatedMethods;
@@ -57,7 +58,7 @@ class RetryStormIT {
     Files.createSymbolicLink(launcher, PagesTest.HOME.resolve("glomers"));
     String printed =
         shell.run(
-            "export JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1\n"
+            "export '%s'\n".formatted(SHORT_RUN)
                 + script.replace("my-3c", shown.info().substring(KIND.length()))
                 + " -o -B");
     assertThat(printed).as(shown.place(0)).contains(shown.text());

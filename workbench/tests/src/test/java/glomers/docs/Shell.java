@@ -18,6 +18,13 @@ import java.util.Optional;
  * classes and builds nothing. Its tests have the whole final wait, like a user's.
  */
 public final class Shell {
+  /**
+   * The setting for a build that a test starts. Maven and the JVM of its tests end before the
+   * optimizing compiler or a concurrent collector would pay.
+   */
+  public static final String SHORT_RUN =
+      "JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms128m";
+
   private static final List<String> DIRECTORIES =
       List.of("common", "docs", "part-3a", "part-3b", "part-3c", "workbench");
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.CommandRun;
+import glomers.acceptance.SharedRun;
 import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.MessageCodec;
@@ -151,7 +152,7 @@ class AnswersTest {
   })
   void the_chart_has_the_figures_of_our_programs(String program, String messages, String longest)
       throws Exception {
-    assertChartHas(program, messages, longest);
+    assertChartHas(inChallenge3e(program), messages, longest);
   }
 
   @Test
@@ -159,11 +160,11 @@ class AnswersTest {
     startFrom(TREE);
     replace("ofMillis(250)", "ofMillis(750)");
     replace("MAX_CHILDREN = 4", "MAX_CHILDREN = 24");
-    assertChartHas(".", "1.2", "1582");
+    assertChartHas(simulate("3e", "1"), "1.2", "1582");
   }
 
-  private void assertChartHas(String program, String messages, String longest) throws Exception {
-    assertThat(run("simulate " + program + " --challenge 3e --seed 1 --brief --no-report"))
+  private static void assertChartHas(String output, String messages, String longest) {
+    assertThat(output)
         .containsPattern("\\(" + messages + "(\\.0)? per operation")
         .contains(" " + longest + " for all");
     assertThat(Path.of("../../docs/pictures/11-prices.svg"))
@@ -206,8 +207,7 @@ class AnswersTest {
   @CsvSource({"3c-antientropy, met", "3c-batch, met", "3c-backoff, missed"})
   void two_programs_of_chapter_9_meet_the_targets_of_3e(String program, String targets)
       throws Exception {
-    assertThat(run("simulate " + program + " --challenge 3e --seed 1 --brief --no-report"))
-        .containsPattern("(targets +|target is )" + targets);
+    assertThat(inChallenge3e(program)).containsPattern("(targets +|target is )" + targets);
   }
 
   @Test
@@ -230,6 +230,11 @@ class AnswersTest {
     String output = run("simulate . --challenge 3b --concurrency 4n --seed 1 --brief " + network);
     assertThat(output).contains("Everything looks good");
     assertThat(output.contains("(0 of them stale)")).as(output).isEqualTo(isRight);
+  }
+
+  private static String inChallenge3e(String program) {
+    String command = "./glomers simulate %s --challenge 3e --seed 1 --brief --no-report";
+    return SharedRun.of(command.formatted(program)).run().output();
   }
 
   private String run(String command) throws Exception {

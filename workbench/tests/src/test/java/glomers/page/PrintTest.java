@@ -2,11 +2,10 @@ package glomers.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
+import glomers.acceptance.SharedRun;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.WebElement;
@@ -24,12 +23,11 @@ class PrintTest {
         .map((each) => each.cloneNode().outerHTML);
       """;
 
-  @TempDir private Path directory;
-
   @Test
   void a_comparison_names_its_scenario_its_value_and_the_programs_whose_code_it_shows()
       throws Exception {
-    try (Browser page = Browser.open(Report.pageOf(directory, "compare --challenge 3c --seed 1"))) {
+    try (Browser page =
+        Browser.open(SharedRun.of("./glomers compare --challenge 3c --seed 1").page())) {
       page.usePrintStyles();
       assertThat(page.all("#pick-scenario, #pick-value, #pick-left, #pick-right"))
           .hasSize(4)
@@ -40,7 +38,7 @@ class PrintTest {
   @ParameterizedTest
   @ValueSource(strings = {"simulate 3c --seed 1", "compare --challenge 3c --seed 1"})
   void drawings_fit_the_paper_and_legends_keep_their_colours(String command) throws Exception {
-    try (Browser page = Browser.open(Report.pageOf(directory, command))) {
+    try (Browser page = Browser.open(SharedRun.of("./glomers " + command).page())) {
       page.usePrintStyles();
       assertThat(page.run(CROPPED)).isEqualTo(List.of());
       assertThat(page.one(".legend .key").getCssValue("print-color-adjust")).isEqualTo("exact");

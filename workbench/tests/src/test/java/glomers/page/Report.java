@@ -3,17 +3,15 @@ package glomers.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.CommandRun;
+import glomers.acceptance.SharedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.openqa.selenium.io.TemporaryFilesystem;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -24,24 +22,13 @@ import tools.jackson.databind.ObjectMapper;
  */
 record Report(CommandRun run, Path store) {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Map<List<String>, Report> MADE = new ConcurrentHashMap<>();
 
   /** The report of a command. Tests share it, because the same command leaves the same records. */
   static Report of(String... arguments) {
-    return MADE.computeIfAbsent(List.of(arguments), Report::make);
-  }
-
-  private static Report make(List<String> arguments) {
-    try {
-      // Deleted when this JVM ends.
-      Path directory = TemporaryFilesystem.getDefaultTmpFS().createTempDir("report", "").toPath();
-      CommandRun run = run(directory, arguments.toArray(String[]::new));
-      Path latest = directory.resolve("store/latest");
-      assertThat(latest).as(run.output()).exists();
-      return new Report(run, latest.toRealPath());
-    } catch (Exception e) {
-      throw new IllegalStateException(e);
-    }
+    SharedRun shared = SharedRun.of(List.of(arguments));
+    Path latest = shared.directory().resolve("store/latest");
+    assertThat(latest).as(shared.run().output()).exists();
+    return new Report(shared.run(), latest);
   }
 
   /** Runs a command that may store nothing. */

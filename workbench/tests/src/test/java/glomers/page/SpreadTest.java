@@ -3,6 +3,7 @@ package glomers.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.acceptance.CommandRun;
+import glomers.acceptance.SharedRun;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -45,7 +46,7 @@ class SpreadTest {
 
   @Test
   void the_first_command_shows_the_seeds_of_its_costs_within_3200_pixels() throws Exception {
-    try (Browser page = Browser.open(Report.pageOf(directory, "compare"))) {
+    try (Browser page = Browser.open(SharedRun.of("./glomers compare").page())) {
       assertThat(page.count("#scoreboard + #journeys + #code + #costs #spread-all .seed"))
           .isEqualTo(4 * 30);
       assertThat((long) page.run("return document.documentElement.scrollHeight"))
@@ -70,7 +71,8 @@ class SpreadTest {
 
   @Test
   void columns_keep_their_names_in_view_while_the_reader_scrolls() throws Exception {
-    try (Browser page = Browser.open(Report.pageOf(directory, "compare --challenge 3c --seed 1"))) {
+    try (Browser page =
+        Browser.open(SharedRun.of("./glomers compare --challenge 3c --seed 1").page())) {
       for (int width : List.of(1300, 500)) {
         page.size(width, 800);
         page.runAsync(

@@ -10,7 +10,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
+@ResourceLock(LayersTest.IMPORT)
 class CommandLineRulesTest {
   /** Any package may use picocli's colours. */
   private static final ArchRule PARSER_ONLY_IN_CLI =

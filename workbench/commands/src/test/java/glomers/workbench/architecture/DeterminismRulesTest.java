@@ -18,7 +18,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
+@ResourceLock(LayersTest.IMPORT)
 class DeterminismRulesTest {
   /** The packages that a simulation runs, or that examine its records. */
   private static final List<String> SIMULATED =

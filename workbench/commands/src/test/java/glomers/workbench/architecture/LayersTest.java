@@ -12,8 +12,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
+@ResourceLock(LayersTest.IMPORT)
 class LayersTest {
+  /** The lock with which tests wait for {@link #CLASSES}, so that other tests can run meanwhile. */
+  static final String IMPORT = "import";
+
   /**
    * From the lowest layer to the highest. Packages on one line don't depend on each other. A nested
    * package is a layer of its own.

@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The source of programs for tests, and their compilation. */
+/**
+ * The source of programs for tests, and their compilation. They import the records of {@code Body}
+ * statically, because otherwise javac first looks for a package of that name in every module.
+ */
 public final class Source {
   private Source() {}
 
@@ -13,7 +16,7 @@ public final class Source {
   public static String program(String inBroadcast, String members) {
     return """
     import glomers.common.node.*;
-    import glomers.common.protocol.Body.*;
+    import static glomers.common.protocol.Body.*;
     import java.util.*;
     import java.util.concurrent.*;
 

@@ -137,7 +137,6 @@ class GameTest {
           never answers   | give n0; drop n0-n1; end           | NOT_JUDGED | n0, n1 and n2 did not answer the final read
           forgets on read | give n0; deliver all; wait; end    | NOT_WON    | exactly once
           chatters        | give n0; end                       | NOT_JUDGED | Messages kept causing more messages while the clock stood still.
-          doubles         | give n0; end                       | WON        | n0 lists 101 more than once. The nodes were read early
           doubles         | give n0; wait long                 | WON        | n0 lists 101 more than once.
           calls a service | give n0                            | REFUSED    | The program calls the service lin-kv
           """)
@@ -191,8 +190,12 @@ class GameTest {
   }
 
   @Test
-  void a_read_after_a_limit_has_the_time_at_which_the_game_stopped() {
-    assertThat(play("doubles", "give n0; end").rows())
+  void a_read_after_a_limit_can_win_and_has_the_time_at_which_the_game_stopped() {
+    Position end = play("doubles", "give n0; end");
+
+    assertThat(end.hasResult(Result.WON)).isTrue();
+    assertThat(reasons(end)).contains("n0 lists 101 more than once. The nodes were read early");
+    assertThat(end.rows())
         .last()
         .matches(row -> row.kind() == Row.Kind.READ && Double.parseDouble(row.seconds()) < 5);
   }

@@ -9,6 +9,7 @@ import glomers.workbench.instrumentation.RewrittenProgram;
 import glomers.workbench.learn.steps.Ladder;
 import glomers.workbench.learn.steps.StepFailure;
 import glomers.workbench.learn.steps.StepReport;
+import glomers.workbench.learn.steps.Subject;
 import glomers.workbench.learn.steps.ThreadFindings;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.Source;
@@ -176,9 +177,8 @@ class RaceCheckTest {
   }
 
   private StepFailure failureOfSending(String code) throws Exception {
-    StepReport last = climb(sending(code));
-    assertThat(last.step().id()).isEqualTo("peers");
-    return failure(last);
+    Subject subject = Subjects.compiled(directory, sending(code));
+    return failure(Climbs.last(Climbs.only(LADDER, "peers"), subject, directory));
   }
 
   private static String sending(String code) {

@@ -28,7 +28,7 @@ public record RacingProgram(String state, String broadcast, String read, String 
   private static final String TEXT =
       """
       import glomers.common.node.*;
-      import glomers.common.protocol.Body.*;
+      import static glomers.common.protocol.Body.*;
       import java.time.Duration;
       import java.util.*;
       import java.util.concurrent.*;

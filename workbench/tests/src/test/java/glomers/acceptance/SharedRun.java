@@ -1,0 +1,52 @@
+package glomers.acceptance;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.openqa.selenium.io.TemporaryFilesystem;
+
+/**
+ * A command that runs once, for all tests that ask for it. It must give the same result each time,
+ * and need no file of a test. Tests must not change its files.
+ *
+ * @param directory where it ran; deleted when this JVM ends
+ */
+public record SharedRun(CommandRun run, Path directory) {
+  private static final Map<List<String>, FutureTask<SharedRun>> RUNS = new ConcurrentHashMap<>();
+
+  /** Returns the result of a command that {@link CommandRun#typed} accepts. */
+  public static SharedRun of(String command) {
+    return of(CommandRun.arguments(command));
+  }
+
+  /** Returns the result of {@code glomers} with these arguments. */
+  public static SharedRun of(List<String> arguments) {
+    FutureTask<SharedRun> task =
+        RUNS.computeIfAbsent(arguments, _ -> new FutureTask<>(() -> make(arguments)));
+    task.run(); // has no effect if another test was first
+    try {
+      return task.get();
+    } catch (ExecutionException | InterruptedException e) {
+      throw new IllegalStateException(arguments.toString(), e);
+    }
+  }
+
+  private static SharedRun make(List<String> arguments) throws Exception {
+    Path directory = TemporaryFilesystem.getDefaultTmpFS().createTempDir("shared", "").toPath();
+    return new SharedRun(CommandRun.of(directory, arguments.toArray(String[]::new)), directory);
+  }
+
+  /** Returns the page that the output names. */
+  public Path page() {
+    Matcher page = Pattern.compile("store/\\S+\\.html").matcher(run.output());
+    if (!page.find()) {
+      throw new AssertionError("no page is named in: " + run.output());
+    }
+    return directory.resolve(page.group());
+  }
+}
