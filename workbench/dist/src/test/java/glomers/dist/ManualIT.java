@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** The manual in an unpacked package: its links, its files, and the first commands of chapters. */
+@Tag("slow")
 class ManualIT {
   private static final Path PACKAGES = Path.of("../../target");
   private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"]*)\"");

@@ -9,6 +9,7 @@ import java.util.List;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -24,6 +25,7 @@ import org.openqa.selenium.logging.LogType;
 
 /** The manual as its readers open it: from files, in a browser without a network. */
 @Execution(ExecutionMode.SAME_THREAD)
+@Tag("slow")
 class ManualInBrowserTest {
   private static final Path MANUAL = Path.of("target/manual").toAbsolutePath();
 

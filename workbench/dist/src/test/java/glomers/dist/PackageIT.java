@@ -17,12 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The packages on a machine that has neither Maven nor a clone, and in one case no Java. */
+@Tag("slow")
 class PackageIT {
   private static final Path HOME = Path.of("../..").toAbsolutePath().normalize();
 

@@ -8,10 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No input on STDIN ends a part's node, or keeps it from handling later messages. */
+@Tag("environment")
 class HostileInputIT {
   private static final String WHOLE =
       "must be a whole number from -9223372036854775808 to 9223372036854775807, but is ";

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher of this workbook, after the current Maven build. */
+@Tag("environment")
 class LauncherIT {
   @TempDir Path directory;
 

@@ -15,12 +15,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher in a small workbook of its own, with scripts in place of Maven and Java. */
+@Tag("environment")
 class LauncherTest {
   private static final List<String> MODULES =
       List.of("workbench/commands", "part-3a", "part-3b", "part-3c");

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script {@code node}, which all parts have, started as Maelstrom and people start it. */
+@Tag("environment")
 class NodeScriptIT {
   private Part part;
   @TempDir private Path dir;

@@ -32,6 +32,7 @@ public record SharedRun(CommandRun run, Path directory) {
     try {
       return task.get();
     } catch (ExecutionException | InterruptedException e) {
+      RUNS.remove(arguments, task); // the test that ran it may have been interrupted
       throw new IllegalStateException(arguments.toString(), e);
     }
   }

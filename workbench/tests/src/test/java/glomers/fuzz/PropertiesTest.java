@@ -2,10 +2,12 @@ package glomers.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each property holds for random inputs. {@code .ci/fuzz} looks for others that break them. */
+@Tag("environment")
 class PropertiesTest {
   private static final int INPUTS = Math.min(200, Integer.getInteger("seeds", 1000) / 2);
 

@@ -10,9 +10,11 @@ import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.FaultKind;
 import glomers.workbench.scenario.ScenarioBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the part in virtual time. A failure names its seed, and the seed reproduces it. */
+@Tag("environment")
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("seeds", 100); // 1,000 with -Pall
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the part in virtual time. A failure names its seed, and the seed reproduces it. */
+@Tag("environment")
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("seeds", 100); // 1,000 with -Pall
 

@@ -25,6 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
  * every machine.
  */
 @Tag("golden")
+@Tag("environment")
 class BenchTest {
   private static final int TIMEOUT_SECONDS = 60;
   private static final String GOSSIP =

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A limit on the size of files stands for a full disk. */
+@Tag("environment")
 class FullDiskTest {
   private static final int BLOCKS = 200; // of 512 or 1024 bytes, which depends on the shell
 

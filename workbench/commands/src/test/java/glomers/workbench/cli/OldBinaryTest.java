@@ -6,6 +6,7 @@ import glomers.workbench.correct.Scripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The verdict on a compiled program is not taken for one on its newer source. */
 @EnabledOnOs(OS.LINUX)
+@Tag("environment")
 class OldBinaryTest {
   @TempDir private Path directory;
 

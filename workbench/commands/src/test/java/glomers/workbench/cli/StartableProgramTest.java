@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program starts as it does under Maelstrom, and on a command line. */
+@Tag("environment")
 class StartableProgramTest {
   private static final Path NODE = Path.of("src/test/resources/first-node.sh");
 

@@ -32,6 +32,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs that a signal stops, as from Ctrl-C, kill or a closed terminal. */
+@Tag("environment")
 class StopSignalTest {
   @TempDir private Path directory;
   private Path home;

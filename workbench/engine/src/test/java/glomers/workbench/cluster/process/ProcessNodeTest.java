@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("environment")
 class ProcessNodeTest {
   private static final Limits SMALL = new Limits(64 << 10, 64 << 10);
   private static final String MESSAGE =
