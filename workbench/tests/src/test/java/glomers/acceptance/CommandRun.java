@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The result of a run of {@code glomers} with every part on its class path.
@@ -37,6 +39,13 @@ public record CommandRun(int status, String output) {
 
   static List<String> arguments(String command) {
     return List.of(command.replace("./glomers ", "").split(" +", -1));
+  }
+
+  /** Returns the page that the output names, given the directory in which the command ran. */
+  public Path pageIn(Path directory) {
+    Matcher page = Pattern.compile("store/\\S+\\.html").matcher(output);
+    assertThat(page.find()).as(output).isTrue();
+    return directory.resolve(page.group());
   }
 
   /**

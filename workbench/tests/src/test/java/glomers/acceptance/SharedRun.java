@@ -6,8 +6,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.openqa.selenium.io.TemporaryFilesystem;
 
 /**
@@ -44,10 +42,6 @@ public record SharedRun(CommandRun run, Path directory) {
 
   /** Returns the page that the output names. */
   public Path page() {
-    Matcher page = Pattern.compile("store/\\S+\\.html").matcher(run.output());
-    if (!page.find()) {
-      throw new AssertionError("no page is named in: " + run.output());
-    }
-    return directory.resolve(page.group());
+    return run.pageIn(directory);
   }
 }

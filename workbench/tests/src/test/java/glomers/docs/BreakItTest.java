@@ -139,7 +139,7 @@ class BreakItTest {
   private String runUntilFailure(String command) throws IOException, InterruptedException {
     for (int i = 0; i < TRIES; i++) {
       Process maven =
-          new ProcessBuilder("sh", "-c", "MAVEN_OPTS=-XX:+UseSerialGC " + command + " -o -B")
+          new ProcessBuilder("sh", "-c", command + " -o -B")
               .directory(directory.toFile())
               .redirectErrorStream(true)
               .start();

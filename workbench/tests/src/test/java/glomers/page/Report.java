@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -40,10 +38,7 @@ record Report(CommandRun run, Path store) {
 
   /** Runs a command, and returns the page that its output names. */
   static Path pageOf(Path directory, String command) throws Exception {
-    String output = run(directory, command.split(" ", -1)).output();
-    Matcher page = Pattern.compile("store/\\S+\\.html").matcher(output);
-    assertThat(page.find()).as(output).isTrue();
-    return directory.resolve(page.group());
+    return run(directory, command.split(" ", -1)).pageIn(directory);
   }
 
   Path page() {

@@ -27,11 +27,10 @@ public final class Snippets {
       throws Exception {
     String oneLine = code.replace('\n', ' ');
     String inBroadcast = atTopology.isEmpty() ? "run();" : "";
-    // With "import module java.base", each of these many programs would compile half as fast.
     String source =
         """
-        import java.time.*; import java.util.*; import java.util.function.*; import java.util.random.*; import java.util.stream.*; import glomers.common.node.*; import static glomers.common.protocol.Body.*;
-        import java.util.concurrent.*; import java.util.concurrent.atomic.*; import java.util.concurrent.locks.*; import static java.util.concurrent.TimeUnit.*;
+        import module java.base; import glomers.common.node.*; import glomers.common.protocol.Body.*;
+        import static java.util.concurrent.TimeUnit.*;
         public class Mine implements NodeProgram {
           final Set<Long> values = ConcurrentHashMap.newKeySet();
           Node node;

@@ -12,9 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Makes the requests of a game's clients, and keeps what the nodes answer. Not thread-safe. */
@@ -45,11 +43,8 @@ final class Clients {
 
   /** Returns the game's values that a message has among its fields, apart from its ids. */
   static List<String> valuesIn(Packet packet) {
-    Set<String> found = new TreeSet<>();
-    for (Matcher value = VALUE.matcher(new String(packet.json(), UTF_8)); value.find(); ) {
-      found.add(value.group());
-    }
-    return List.copyOf(found);
+    String body = new String(packet.json(), UTF_8);
+    return VALUE.matcher(body).results().map(MatchResult::group).distinct().sorted().toList();
   }
 
   long nextValue() {
