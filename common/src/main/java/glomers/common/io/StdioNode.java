@@ -17,6 +17,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -67,9 +69,23 @@ public final class StdioNode {
   public static void main(Supplier<NodeProgram> program, String[] args) {
     OutputStream wire = new FileOutputStream(FileDescriptor.out);
     System.setOut(System.err);
+    if (isInputClosed()) {
+      System.err.println("STDIN is closed, so the node can't get any messages");
+      System.exit(1);
+    }
     InputStream in = new FileInputStream(FileDescriptor.in);
     StdioNode process = new StdioNode(wire, System.err, () -> System.exit(1));
     System.exit(process.run(program, args, in, SLOW_MILLIS, STUCK_MILLIS));
+  }
+
+  /** If STDIN is closed, the first file that the JVM keeps open takes its place. */
+  private static boolean isInputClosed() {
+    try {
+      Path modules = Path.of(System.getProperty("java.home"), "lib", "modules");
+      return Files.isSameFile(Path.of("/dev/stdin"), modules);
+    } catch (IOException e) {
+      return false; // then it is no such file
+    }
   }
 
   /**

@@ -72,13 +72,26 @@ class NoisyProcessTest {
         .contains("STDOUT can't be written, so no more messages are sent: ");
   }
 
+  @Test
+  void a_node_without_stdin_ends_at_once_and_says_why(@TempDir Path dir) throws Exception {
+    Path err = dir.resolve("err");
+    ProcessBuilder builder = builder(err);
+    builder.command().addAll(0, List.of("sh", "-c", "exec \"$@\" <&-", "sh"));
+
+    assertThat(builder.start().waitFor()).isOne();
+    assertThat(err).content(UTF_8).contains("STDIN is closed").doesNotContain("not a message");
+  }
+
   private static Process start(Path err) throws IOException {
+    return builder(err).start();
+  }
+
+  private static ProcessBuilder builder(Path err) {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-cp",
             System.getProperty("java.class.path"),
             NoisyProgram.class.getName())
-        .redirectError(err.toFile())
-        .start();
+        .redirectError(err.toFile());
   }
 }
