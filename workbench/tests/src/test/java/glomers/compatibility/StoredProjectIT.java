@@ -8,14 +8,19 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import glomers.acceptance.Executables;
 import glomers.workbench.cli.Glomers;
+import glomers.workbench.concurrent.JdkInternals;
 import glomers.workbench.concurrent.NeedsThreads;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPath;
+import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.w3c.dom.Document;
 
 /**
  * {@code new --update} migrates a project of each format. The samples lack the jars in {@code lib},
@@ -74,7 +80,7 @@ class StoredProjectIT {
         text -> text.replace("<build>", "<repositories/><build>").replace("\n", "\r\n"));
     glomers("new", "3b", "fresh");
 
-    assertThat(glomers("new", "--update", "my-3b").lines().skip(1))
+    assertThat(glomers("new", "--update", "my-3b").lines().skip(1).limit(2))
         .containsExactly("  replaced node", "  replaced " + TEST);
 
     assertThat(directory.resolve("my-3b/" + TEST))
@@ -88,8 +94,58 @@ class StoredProjectIT {
     assertThat(pom)
         .doesNotContain("system", "README", "<repositories/>")
         .doesNotContainPattern("[^\r]\n");
-    assertThat(glomers("new", "--update", "my-3b")).as("a second update").hasLineCount(1);
+    assertThat(glomers("new", "--update", "my-3b"))
+        .as("a second update")
+        .doesNotContain("replaced", "kept");
     assertThat(directory.resolve("my-3b/pom.xml")).content(UTF_8).isEqualTo(pom);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          <challenge>   | <argLine/><challenge>
+          <challenge>   | <!-- <argLine>-ea</argLine> --><argLine ><![CDATA[-Dless=<]]></argLine ><challenge>
+          </project>    | <profiles><profile><id>p</id><properties><argLine>-ea</argLine></properties></profile></profiles></project>
+          <trimStack    | <argLine/><trimStack
+          </systemPath> | NEWLINE  </systemPath>
+          """)
+  void any_spelling_of_a_pom_gets_the_options_for_threads(String place, String xml)
+      throws Exception {
+    edit("my-3b/pom.xml", text -> text.replace(place, xml.replace("NEWLINE", "\n")));
+
+    glomers("new", "--update", "my-3b");
+
+    Document pom =
+        DocumentBuilderFactory.newInstance()
+            .newDocumentBuilder()
+            .parse(directory.resolve("my-3b/pom.xml").toFile());
+    XPath path = XPathFactory.newInstance().newXPath();
+    assertThat(path.evaluate("count(/project/properties/argLine)", pom)).isEqualTo("1");
+    String lacking = "//argLine[not(starts-with(., '" + JdkInternals.OPTIONS + "'))]";
+    assertThat(path.evaluate("count(//systemPath | " + lacking + ")", pom)).isEqualTo("0");
+  }
+
+  @Test
+  void the_update_and_the_compiler_name_the_line_that_sets_an_old_release() throws Exception {
+    String advice = "pom.xml:17 limits the program to Java 17";
+    String source = "my-3b/src/main/java/broadcast/BroadcastNode.java";
+    assertThat(glomers("new", "--update", "my-3b")).contains(advice);
+
+    String program = Files.readString(directory.resolve(source));
+    for (String code :
+        List.of(
+            "void m() { var _ = 1; }",
+            "Object o = java.util.List.of().getFirst();",
+            "int i = true;")) {
+      edit(source, _ -> program + "class More { " + code + " }");
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      Glomers.run(directory, out, out, "simulate", "./my-3b");
+
+      assertThat(out.toString(UTF_8)).contains("does not compile");
+      assertThat(out.toString(UTF_8).contains(advice)).as(code).isEqualTo(!code.contains("true"));
+    }
   }
 
   @Test

@@ -13,15 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Document;
-import org.w3c.dom.Node;
-import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
 import org.xml.sax.helpers.DefaultHandler;
@@ -34,6 +31,7 @@ import org.xml.sax.helpers.DefaultHandler;
  */
 public record JavaProject(Path directory) {
   private static final String SOURCES = "src/main/java";
+  private static final int BOOK_RELEASE = 25;
 
   /**
    * The project in a directory.
@@ -51,7 +49,11 @@ public record JavaProject(Path directory) {
     }
     JavaProject project = new JavaProject(directory);
     project.files();
-    project.elements();
+    try {
+      project.parsePom();
+    } catch (IOException e) {
+      // It needs no POM.
+    }
     return project;
   }
 
@@ -79,35 +81,41 @@ public record JavaProject(Path directory) {
    * its {@code pom.xml}. Empty if there is none.
    */
   public Optional<String> challenge() {
-    return inPom("challenge").findFirst();
+    return inPom("(.*/)?challenge").findFirst().map(XmlElement::value);
   }
 
   /** The Java release that Maven compiles it for, if its {@code pom.xml} names one. */
   Optional<Integer> release() {
-    return inPom("release", "maven.compiler.release")
-        .filter(it -> it.matches("\\d{1,4}"))
-        .findFirst()
-        .map(Integer::valueOf);
+    return releaseElement().map(it -> Integer.valueOf(it.value()));
   }
 
-  /** Returns the text of each element with one of these names. */
-  private Stream<String> inPom(String... names) {
-    try {
-      return elements()
-          .filter(it -> List.of(names).contains(it.getNodeName()))
-          .map(it -> it.getTextContent().strip());
-    } catch (ProgramException e) {
-      return Stream.empty(); // such a project can't be loaded, and that error says why
-    }
+  private Optional<XmlElement> releaseElement() {
+    return inPom("(.*/)?(maven\\.compiler\\.)?release")
+        .filter(it -> it.value().matches("\\d{1,4}"))
+        .findFirst();
   }
 
-  /** Returns all elements of the POM; none if there is no POM. */
-  private Stream<Node> elements() throws ProgramException {
+  /** Says which line keeps the program from using the Java of the book; empty if none does. */
+  public Optional<String> releaseAdvice() {
+    return releaseElement()
+        .filter(it -> Integer.parseInt(it.value()) < BOOK_RELEASE)
+        .map(it ->
+            "%s:%s limits the program to Java %s. To use Java %s, as the book does, write %s there"
+                .formatted(
+                    directory.resolve("pom.xml"),
+                    it.line(),
+                    it.value(),
+                    BOOK_RELEASE,
+                    it.withContent("" + BOOK_RELEASE)));
+  }
+
+  /** Returns the POM's elements with these paths; none if there is no usable POM. */
+  private Stream<XmlElement> inPom(String paths) {
     try {
-      NodeList all = parsePom().getElementsByTagName("*");
-      return IntStream.range(0, all.getLength()).mapToObj(all::item);
-    } catch (IOException e) {
-      return Stream.empty();
+      byte[] bytes = Files.readAllBytes(directory.resolve("pom.xml"));
+      return XmlElement.parse(new String(bytes, pomEncoding())).all(paths);
+    } catch (IOException | ProgramException e) {
+      return Stream.empty(); // a malformed POM can't be loaded, and that error says why
     }
   }
 

@@ -45,6 +45,11 @@ public record SourceProblem(
         Optional.of(source.path()), (int) line, (int) column, message, Printable.of(expand(text)));
   }
 
+  /** Returns the same problem, with one more line of its message. */
+  SourceProblem withLine(String more) {
+    return new SourceProblem(file, line, column, message + "\n  " + more + ".", sourceLine);
+  }
+
   /** A problem of no place. */
   static SourceProblem of(String message) {
     return new SourceProblem(Optional.empty(), 0, 0, message, "");

@@ -1,12 +1,12 @@
 package glomers.workbench.project;
 
 import glomers.workbench.concurrent.JdkInternals;
+import glomers.workbench.program.XmlElement;
 import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Adapts a learner's POM to the next project. It edits the text, so comments and layout stay. */
+/** Adapts a learner's POM to the next project. Comments and layout stay. */
 final class CopiedPom {
   private CopiedPom() {}
 
@@ -16,53 +16,54 @@ final class CopiedPom {
    * @param values the values for the POM's template, escaped for XML
    */
   static String adapt(String original, Map<String, String> values) {
-    String pom =
-        replace(original, "<build>.*?</build>|<artifactId>([^<]*)", values.get("artifact"))
-            .orElse(original);
-    pom = replace(pom, "<glomers\\.name>([^<]*)", values.get("glomers")).orElse(pom);
-    pom = replace(pom, "A node for challenge (\\w+)", values.get("challenge")).orElse(pom);
-    return withThreads(withChallenge(pom, values.get("challenge")));
-  }
-
-  /** Gives the JVM of the project's tests the options with which it can simulate threads. */
-  static String withThreads(String pom) {
-    String options = JdkInternals.OPTIONS;
-    String edited =
-        Pattern.compile("(?s)<!--.*?-->|<argLine>(.*?)</argLine>")
-            .matcher(pom)
-            .replaceAll(it ->
-                Matcher.quoteReplacement(
-                    it.group(1) == null || it.group(1).contains(options)
-                        ? it.group()
-                        : "<argLine>" + options + " " + it.group(1) + "</argLine>"));
-    return edited.contains(options) ? edited : withProperty(pom, "argLine", options);
-  }
-
-  /** Sets the property {@code challenge}, and adds it if it is missing. */
-  private static String withChallenge(String pom, String id) {
-    return replace(pom, "<challenge>([^<]*)", id).orElse(withProperty(pom, "challenge", id));
-  }
-
-  private static String withProperty(String pom, String name, String value) {
-    String property = "<%s>%s</%1$s>".formatted(name, value);
-    String lineEnd = pom.contains("\r\n") ? "\r\n" : "\n";
-    return replace(pom, "<profiles>.*?</profiles>|<properties>()", lineEnd + "    " + property)
-        .orElse(
-            pom.replace(
-                "</project>",
-                "  <properties>" + property + "</properties>" + lineEnd + "</project>"));
+    String challenge = values.get("challenge");
+    String pom = set(original, "project/artifactId", values.get("artifact"));
+    pom = set(pom, ".*/glomers\\.name", values.get("glomers"));
+    pom =
+        XmlElement.edit(
+            pom,
+            "project/description",
+            it -> it.xml().replaceFirst("(?<=A node for challenge )\\w+", challenge));
+    pom = set(withProperty(pom, "challenge", ".*/challenge"), ".*/challenge", challenge);
+    return withThreads(pom);
   }
 
   /**
-   * Replaces the pattern's group in its first match outside comments, the parent and the
-   * dependencies.
+   * Gives the JVM of the project's tests the options with which it can simulate threads. A profile
+   * or a plugin may override the property, so each {@code argLine} gets them.
    */
-  static Optional<String> replace(String pom, String pattern, String value) {
-    return Pattern.compile("(?s)<!--.*?-->|<(parent|dependencies)>.*?</\\1>|" + pattern)
-        .matcher(pom)
-        .results()
-        .filter(match -> match.group(2) != null)
-        .findFirst()
-        .map(match -> pom.substring(0, match.start(2)) + value + pom.substring(match.end(2)));
+  static String withThreads(String pom) {
+    return XmlElement.edit(
+        withProperty(pom, "argLine", "project/properties/argLine"),
+        ".*/argLine",
+        line -> {
+          String missing =
+              Stream.of(JdkInternals.OPTIONS.split(" "))
+                  .filter(option -> !line.value().contains(option))
+                  .collect(Collectors.joining(" "));
+          String rest = line.content().isEmpty() ? "" : " " + line.content();
+          return missing.isEmpty() ? line.xml() : line.withContent(missing + rest);
+        });
+  }
+
+  private static String set(String pom, String paths, String value) {
+    return XmlElement.edit(pom, paths, it -> it.withContent(value));
+  }
+
+  /** Adds an empty property, unless an element has one of these paths. */
+  private static String withProperty(String pom, String name, String paths) {
+    boolean exists = XmlElement.parse(pom).all(paths).findAny().isPresent();
+    return exists ? pom : withFirst(pom, "properties", "\n    <" + name + "/>");
+  }
+
+  /** Puts XML at the start of one of the project's lists, and adds that list if it is missing. */
+  static String withFirst(String pom, String list, String xml) {
+    String lineEnd = pom.contains("\r\n") ? "\r\n" : "\n";
+    String added = xml.replace("\n", lineEnd);
+    if (XmlElement.parse(pom).child(list).isPresent()) {
+      return XmlElement.edit(pom, "project/" + list, it -> it.withContent(added + it.content()));
+    }
+    String whole = "  <%s>%s%s  </%1$s>%3$s".formatted(list, added, lineEnd);
+    return XmlElement.edit(pom, "project", it -> it.withContent(it.content() + whole));
   }
 }

@@ -1,8 +1,10 @@
 package glomers.workbench.project;
 
+import glomers.workbench.program.XmlElement;
+
 /**
- * Migrates the POM of the first format, which names the workbook's own jars by their paths. It
- * edits the text, so the learner's changes stay. {@link Library#withVersion} removes those paths.
+ * Migrates the POM of the first format, which names the workbook's own jars by their paths. The
+ * learner's changes stay. {@link Library#withVersion} removes those paths.
  */
 final class FirstPom {
   /** Matches our comments about those paths, but not what a learner has added to them. */
@@ -11,27 +13,23 @@ final class FirstPom {
           + " script \"node\"|The workbook's jars, from where its build puts them\\. They are in no"
           + " Maven repository)\\. -->";
 
-  /** Matches the beginning of the project's own list of repositories. */
-  private static final String LIST = "<profiles>.*?</profiles>|<repositories>()";
-
   private FirstPom() {}
 
   static boolean is(String pom) {
-    return pom.contains("/common/target/common.jar</systemPath>");
+    return XmlElement.parse(pom)
+        .all(".*/dependency/systemPath")
+        .anyMatch(it -> it.value().endsWith("/common/target/common.jar"));
   }
 
   /** Returns the POM with the repository {@code lib}, as in a new project. */
   static String withRepository(String pom) {
-    String repository =
-        Template.named("pom.xml")
-            .text()
-            .replaceFirst("(?s).*<repositories>(.*?)\\s*<!--.*?-->(.*</repository>).*", "$1$2");
-    String edited = pom.replaceAll(COMMENTS, "").replaceFirst("\\s*<repositories\\s*/>", "");
-    String withList =
-        edited.replace("</project>", "\n  <repositories>\n  </repositories>\n</project>");
-    return CopiedPom.replace(edited, LIST, repository)
-        .or(() -> CopiedPom.replace(withList, LIST, repository))
-        .orElse(pom)
-        .replaceAll("\\r?\\n", pom.contains("\r\n") ? "\r\n" : "\n");
+    XmlElement ours =
+        XmlElement.parse(Template.named("pom.xml").text())
+            .all(".*/repository")
+            .findFirst()
+            .orElseThrow();
+    // Its comment refers to a README that the first format lacks.
+    String repository = "\n    " + ours.xml().replaceFirst("\\s*<!--.*?-->", "");
+    return CopiedPom.withFirst(pom.replaceAll(COMMENTS, ""), "repositories", repository);
   }
 }

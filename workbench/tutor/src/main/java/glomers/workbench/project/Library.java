@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import glomers.workbench.program.NodeClassPath;
 import glomers.workbench.program.ProgramException;
+import glomers.workbench.program.XmlElement;
 import glomers.workbench.text.Markup;
 import glomers.workbench.text.WholeFile;
 import java.io.ByteArrayOutputStream;
@@ -55,9 +56,7 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
 
   private static final Pattern OUR_URL =
       Pattern.compile(
-          "<url>(file://(\\$\\{project\\.basedir}|localhost/[^<]*%25[^<]*)/|\\$\\{project\\.baseUri})lib</url>");
-
-  private static final Pattern DEPENDENCY = Pattern.compile("(?s)<dependency>.*?</dependency>");
+          "(file://(\\$\\{project\\.basedir}|localhost/.*%25.*)/|\\$\\{project\\.baseUri})lib");
 
   /**
    * Creates the library from the classes of the running workbench. In a clone, they can change
@@ -137,9 +136,7 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
 
   /** Returns the POM with our modules set to this library's version, and to no other jars. */
   String withVersion(String pom) {
-    return DEPENDENCY
-        .matcher(pom)
-        .replaceAll(found -> Matcher.quoteReplacement(updated(found.group())));
+    return XmlElement.edit(pom, ".*/dependency", this::updated);
   }
 
   /**
@@ -154,21 +151,28 @@ record Library(String version, Map<String, byte[]> jars, Optional<byte[]> source
       String literal = "file://localhost" + Markup.escape(path.replace("%", "%25")) + "/lib";
       url = path.matches("\\p{ASCII}*") ? "${project.baseUri}lib" : literal;
     }
-    return OUR_URL.matcher(pom).replaceAll(Matcher.quoteReplacement("<url>" + url + "</url>"));
+    String right = url;
+    return XmlElement.edit(
+        pom,
+        ".*/url",
+        it -> OUR_URL.matcher(it.value()).matches() ? it.withContent(right) : it.xml());
   }
 
-  private String updated(String dependency) {
-    boolean isOurs =
-        dependency.contains(">glomers</groupId>")
-            && jars.keySet().stream()
-                .anyMatch(it -> dependency.contains(">" + it + "</artifactId>"));
-    String scope = dependency.contains(">common</artifactId>") ? "compile" : "test";
-    return isOurs
-        ? dependency
-            .replaceAll("<version>[^<]+", "<version>" + version)
-            .replaceAll("\\s*<systemPath>[^<]*</systemPath>", "")
-            .replace("<scope>system<", "<scope>" + scope + "<")
-        : dependency;
+  private String updated(XmlElement dependency) {
+    String module = dependency.child("artifactId").orElse("");
+    if (!dependency.child("groupId").orElse("").equals("glomers") || !jars.containsKey(module)) {
+      return dependency.xml();
+    }
+    String scope = module.equals("common") ? "compile" : "test";
+    return dependency.edited(
+        ".*/dependency/[^/]+",
+        it ->
+            switch (it.name()) {
+              case "version" -> it.withContent(version);
+              case "systemPath" -> "";
+              case "scope" -> it.value().equals("system") ? it.withContent(scope) : it.xml();
+              default -> it.xml();
+            });
   }
 
   /** Returns a module's jar or directory of classes. Its POM is there, five levels down. */

@@ -70,7 +70,7 @@ public record ProjectUpdate(Path directory) {
           report += renew(test, TESTS, source.contains("\r\n") ? "\r\n" : "\n");
         }
       }
-      return Printable.of(report);
+      return Printable.of(report + project.releaseAdvice().map("  %s.\n"::formatted).orElse(""));
     } catch (IOException e) {
       throw new ProgramException(
           directory
