@@ -29,15 +29,18 @@ public final class FakeEnvironment implements Environment {
   private long now;
   private long taskCount;
   private int maxBacklog = Integer.MAX_VALUE;
+  Runnable onUse = () -> {}; // runs before each call that a program can make
 
   @Override
   public void send(Message message) {
+    onUse.run();
     sent.add(RecordMapper.copy(message));
     checkBacklog();
   }
 
   @Override
   public Timer runLater(Duration delay, Runnable task) {
+    onUse.run();
     Task added = new Task(later(delay), taskCount++, Objects.requireNonNull(task));
     tasks.add(added);
     checkBacklog();
@@ -46,16 +49,19 @@ public final class FakeEnvironment implements Environment {
 
   @Override
   public long nanoTime() {
+    onUse.run();
     return now;
   }
 
   @Override
   public RandomGenerator random() {
+    onUse.run();
     return random;
   }
 
   @Override
   public void log(String text) {
+    onUse.run();
     log.add(text);
   }
 

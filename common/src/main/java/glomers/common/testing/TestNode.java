@@ -8,6 +8,7 @@ import glomers.common.protocol.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.function.Consumer;
 
 /**
  * A node program in a {@link FakeEnvironment}, for tests of a part. A test sends it requests and
@@ -22,17 +23,48 @@ import java.util.NoSuchElementException;
  * }</pre>
  */
 public final class TestNode {
-  private final FakeEnvironment environment = new FakeEnvironment();
-  private final NodeRuntime runtime = new NodeRuntime(environment);
+  private final FakeEnvironment environment;
+  private final Node node;
+  private final Consumer<Message> receiver;
+  private final ThreadCheck check; // null if the program's threads are simulated
   private long lastId;
 
-  private TestNode() {}
+  private TestNode(
+      FakeEnvironment environment, Node node, Consumer<Message> receiver, ThreadCheck check) {
+    this.environment = environment;
+    this.node = node;
+    this.receiver = receiver;
+    this.check = check;
+  }
 
-  /** Starts the program, and sends it {@code init}. */
+  /**
+   * Starts the program, and sends it {@code init}. The test fails if the program calls its node
+   * from another thread.
+   */
   public static TestNode start(
       NodeProgram program, String nodeId, List<String> nodeIds, String... args) {
-    TestNode started = new TestNode();
-    program.start(started.node(), List.of(args));
+    FakeEnvironment environment = new FakeEnvironment();
+    NodeRuntime runtime = new NodeRuntime(environment);
+    TestNode started =
+        new TestNode(environment, runtime.node(), runtime::receive, new ThreadCheck());
+    environment.onUse = started.check::onUse;
+    started.run(() -> program.start(runtime.node(), List.of(args)));
+    started.ask("c0", new Body.Init(nodeId, nodeIds));
+    return started;
+  }
+
+  /**
+   * Sends {@code init} to a program that a simulation has started in this environment.
+   *
+   * @param receiver lets the node handle a message
+   */
+  public static TestNode of(
+      FakeEnvironment environment,
+      Node node,
+      Consumer<Message> receiver,
+      String nodeId,
+      List<String> nodeIds) {
+    TestNode started = new TestNode(environment, node, receiver, null);
     started.ask("c0", new Body.Init(nodeId, nodeIds));
     return started;
   }
@@ -58,47 +90,67 @@ public final class TestNode {
   public Body ask(String src, Body body) {
     long id = request(src, body);
     List<Message> answers =
-        takeSent().stream().filter(sent -> sent.inReplyTo().orElse(-1) == id).toList();
+        environment.takeSent().stream().filter(sent -> sent.inReplyTo().orElse(-1) == id).toList();
+    if (answers.isEmpty()) {
+      awaitThreads();
+    }
     return NodeAssertions.onlyReply(body, answers);
   }
 
   /** Sends the node a request, and returns its {@code msg_id}. */
   public long request(String src, Body body) {
     lastId++;
-    runtime.receive(Message.request(src, node().id(), lastId, body));
+    receive(Message.request(src, node.id(), lastId, body));
     return lastId;
   }
 
   /** Sends the node a message that expects no reply. */
   public void send(String src, Body body) {
-    runtime.receive(Message.send(src, node().id(), body));
+    receive(Message.send(src, node.id(), body));
   }
 
   /** Sends the node the reply to a request of its own. */
   public void answer(Message request, Body body) {
-    runtime.receive(Message.reply(request.dest(), node().id(), rpcId(request), body));
+    receive(Message.reply(request.dest(), node.id(), rpcId(request), body));
   }
 
   /** Sends the node a message that another node sent. */
   public void receive(Message message) {
-    runtime.receive(message);
+    run(() -> receiver.accept(message));
   }
 
   /** The messages that the node sent since the last call, in order. */
   public List<Message> takeSent() {
+    awaitThreads();
     return environment.takeSent();
   }
 
   public void advance(Duration time) {
-    environment.advance(time);
+    run(() -> environment.advance(time));
   }
 
   public Node node() {
-    return runtime.node();
+    run(() -> {}); // the test is about to use it on this thread
+    return node;
   }
 
   public FakeEnvironment environment() {
+    run(() -> {});
     return environment;
+  }
+
+  private void run(Runnable code) {
+    if (check == null) {
+      code.run();
+    } else {
+      check.run(code);
+    }
+  }
+
+  private void awaitThreads() {
+    if (check != null) {
+      check.awaitThreads();
+    }
   }
 
   /** Returns the id that a reply to this message must name. */

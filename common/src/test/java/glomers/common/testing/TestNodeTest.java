@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import glomers.common.node.Node;
 import glomers.common.node.NodeProgram;
 import glomers.common.node.Request;
+import glomers.common.protocol.Body;
 import glomers.common.protocol.Body.Broadcast;
 import glomers.common.protocol.Body.BroadcastOk;
 import glomers.common.protocol.Body.Read;
@@ -14,7 +15,9 @@ import glomers.common.protocol.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class TestNodeTest {
@@ -33,6 +36,28 @@ class TestNodeTest {
   void ask_returns_the_reply_and_drops_other_messages() {
     assertThat(node.ask("c1", new Broadcast(7))).isEqualTo(new BroadcastOk());
     assertThat(node.takeSent()).isEmpty();
+  }
+
+  @Test
+  void a_call_from_a_thread_of_the_program_fails_the_test_and_names_the_way() {
+    Node own = node.node();
+    own.on(
+        Body.Topology.class,
+        request ->
+            Thread.ofPlatform()
+                .uncaughtExceptionHandler((_, _) -> {})
+                .start(() -> own.reply(request, new Body.TopologyOk())));
+
+    assertThatExceptionOfType(AssertionError.class)
+        .isThrownBy(() -> node.ask("c1", new Body.Topology(Map.of())))
+        .withMessageContaining("ProjectSimulation.testNode");
+  }
+
+  @Test
+  void a_test_may_go_on_from_another_thread() {
+    assertThat(CompletableFuture.supplyAsync(() -> node.ask("c1", new Broadcast(7))).join())
+        .isEqualTo(new BroadcastOk());
+    assertThat(node.ask("c1", new Broadcast(8))).isEqualTo(new BroadcastOk());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package glomers.workbench.guard;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -25,6 +26,20 @@ public final class CarrierLocal<T> {
     return () -> {
       VALUES.set(values);
       code.run();
+    };
+  }
+
+  /** Returns an executor that runs code at once, and on any thread with the same variables. */
+  public static Executor separate() {
+    Object[] values = new Object[MAX_VARIABLES];
+    return code -> {
+      Object[] outer = VALUES.get();
+      VALUES.set(values);
+      try {
+        code.run();
+      } finally {
+        VALUES.set(outer);
+      }
     };
   }
 

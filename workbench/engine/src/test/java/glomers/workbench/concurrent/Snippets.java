@@ -1,5 +1,6 @@
 package glomers.workbench.concurrent;
 
+import glomers.workbench.program.Compilation.Compiled;
 import glomers.workbench.program.LoadedProgram;
 import glomers.workbench.program.Source;
 import java.nio.file.Path;
@@ -21,6 +22,17 @@ public final class Snippets {
   public static LoadedProgram inHandler(Path directory, String statements, String members)
       throws Exception {
     return load(directory, "", statements, members);
+  }
+
+  /** Returns a loader of the program's classes as the compiler has written them. */
+  public static ClassLoader unchanged(Compiled compiled) {
+    return new ClassLoader(Snippets.class.getClassLoader()) {
+      @Override
+      protected Class<?> findClass(String name) throws ClassNotFoundException {
+        byte[] bytes = compiled.classes().get(name);
+        return bytes == null ? super.findClass(name) : defineClass(name, bytes, 0, bytes.length);
+      }
+    };
   }
 
   private static LoadedProgram load(Path directory, String atTopology, String code, String members)

@@ -1,8 +1,10 @@
 package glomers.workbench.learn;
 
 import glomers.common.node.NodeProgram;
+import glomers.common.testing.TestNode;
 import glomers.workbench.checker.Verdict;
 import glomers.workbench.cluster.NodeLog;
+import glomers.workbench.cluster.SimulatedTestNode;
 import glomers.workbench.journal.Journal;
 import glomers.workbench.loop.EventLoop;
 import glomers.workbench.program.JavaProject;
@@ -67,6 +69,29 @@ public final class ProjectSimulation {
       return run.outcome();
     } finally {
       Files.deleteIfExists(messages);
+    }
+  }
+
+  /**
+   * Starts one node of a program for a unit test, and sends it {@code init}. Unlike with {@link
+   * TestNode#start}, the program's threads run in virtual time: each call returns once they all
+   * wait, and {@link TestNode#advance} lets them sleep.
+   *
+   * @param program the program's class, which is used to locate its project
+   * @throws AssertionError if the program does not compile, or can't be simulated
+   */
+  public static TestNode testNode(
+      Class<? extends NodeProgram> program, String nodeId, List<String> nodeIds, String... args) {
+    try {
+      LoadedProgram nodes = load(ProjectClimb.projectOf(program));
+      if (!nodes.topLevelClass().equals(program.getNestHost().getName())) {
+        throw new ProgramException(
+            "the project's program is " + nodes.className() + ", not " + program.getName());
+      }
+      return SimulatedTestNode.start(
+          nodes, program.getClassLoader(), nodeId, nodeIds, List.of(args));
+    } catch (ProgramException e) {
+      throw new AssertionError(e.getMessage());
     }
   }
 
