@@ -53,8 +53,7 @@ final class SimulatedNode implements NodeThreads.Host, Network.Endpoint, Guarded
 
   private static final String MULTIPLY =
       "'s timers multiply: their tasks keep setting more timers than they replace, and there are"
-          + " thousands. If you use node.every, don't call it again in its task, which repeats by"
-          + " itself";
+          + " thousands. If you use %s, don't call it again in its task, which repeats by itself";
 
   private final String id;
   private final EventLoop loop;
@@ -430,8 +429,10 @@ final class SimulatedNode implements NodeThreads.Host, Network.Endpoint, Guarded
       if (!cancelled) {
         firing = this;
         fire(task);
-        if (generation != null && generation.isMultiplying()) {
-          listener.add(id, FindingKind.TIMERS_MULTIPLY, id + MULTIPLY);
+        // If sleeps multiply, so do threads, and the limit on those names their line.
+        if (generation != null && generation.isMultiplying() && !Alarm.endsWait(task)) {
+          String call = task instanceof Alarm ? "a schedule with a period" : "node.every";
+          listener.add(id, FindingKind.TIMERS_MULTIPLY, id + MULTIPLY.formatted(call));
         }
       }
     }

@@ -19,9 +19,9 @@ final class Activity {
           Map.entry("Monitors.await", "waits for notify"),
           Map.entry("WaitCalls.parkNanos", "sleeps"),
           Map.entry("WaitCalls.join", "waits for another thread"),
-          Map.entry("awaitTermination", "waits for an executor"),
+          Map.entry("awaitTermination|invokeA(ll|ny)", "waits for an executor"),
           Map.entry("(Queue|Deque)\\.", "waits for a queue"),
-          Map.entry("Future\\w*\\.(get|join)", FUTURE),
+          Map.entry("(Future\\w*|ForkJoinTask)\\.(get|join)", FUTURE),
           Map.entry("CountDownLatch", "waits for a latch"),
           Map.entry("Semaphore", "waits for a permit"),
           Map.entry("Condition", "waits for a signal"));

@@ -14,6 +14,7 @@ public final class Alarm implements Runnable {
   public enum Kind {
     SLEEP("a sleep ends"),
     TIMEOUT("a wait times out"),
+    IDLE("an idle thread of a pool ends"),
     TASK("a scheduled task is due");
 
     private final String words;
@@ -36,6 +37,11 @@ public final class Alarm implements Runnable {
   /** Returns the kind of a timer's task; empty if the timer is one of the library. */
   public static Optional<Kind> kindOf(Runnable task) {
     return task instanceof Alarm alarm ? Optional.of(alarm.kind) : Optional.empty();
+  }
+
+  /** Whether a timer's task only wakes a thread. */
+  public static boolean endsWait(Runnable task) {
+    return task instanceof Alarm alarm && alarm.kind != Kind.TASK;
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TransferQueue;
 import java.util.concurrent.locks.Lock;
 
 /**
@@ -19,17 +20,43 @@ public final class AttemptCalls {
 
   public static Object poll(BlockingQueue<?> queue, long time, TimeUnit unit)
       throws InterruptedException {
-    if (isReal()) {
-      return queue.poll(time, unit);
-    }
-    Object[] taken = {null};
-    WaitCalls.within(unit.toNanos(time), queue, () -> taken[0] = queue.take());
-    return taken[0];
+    return isReal()
+        ? queue.poll(time, unit)
+        : WaitCalls.orNull(unit.toNanos(time), queue, queue::take);
   }
 
   public static Object pollFirst(BlockingDeque<?> queue, long time, TimeUnit unit)
       throws InterruptedException {
     return poll(queue, time, unit);
+  }
+
+  public static Object pollLast(BlockingDeque<?> queue, long time, TimeUnit unit)
+      throws InterruptedException {
+    return isReal()
+        ? queue.pollLast(time, unit)
+        : WaitCalls.orNull(unit.toNanos(time), queue, queue::takeLast);
+  }
+
+  public static boolean offerFirst(
+      BlockingDeque<Object> queue, Object item, long time, TimeUnit unit)
+      throws InterruptedException {
+    return isReal()
+        ? queue.offerFirst(item, time, unit)
+        : WaitCalls.within(unit.toNanos(time), queue, () -> queue.putFirst(item));
+  }
+
+  public static boolean offerLast(
+      BlockingDeque<Object> queue, Object item, long time, TimeUnit unit)
+      throws InterruptedException {
+    return offer(queue, item, time, unit);
+  }
+
+  public static boolean tryTransfer(
+      TransferQueue<Object> queue, Object item, long time, TimeUnit unit)
+      throws InterruptedException {
+    return isReal()
+        ? queue.tryTransfer(item, time, unit)
+        : WaitCalls.within(unit.toNanos(time), queue, () -> queue.transfer(item));
   }
 
   public static boolean offer(BlockingQueue<Object> queue, Object item, long time, TimeUnit unit)

@@ -1,9 +1,10 @@
 package glomers.workbench.concurrent;
 
-import glomers.workbench.guard.ProgramHooks;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 
@@ -25,7 +26,6 @@ public final class BasicCalls {
   }
 
   public static void wait(Object object) throws InterruptedException {
-    ProgramHooks.endIfWaiting(object);
     SimulatedThread thread = NodeThreads.runningThread().orElseThrow();
     thread.node.monitors.await(thread, object);
   }
@@ -49,7 +49,6 @@ public final class BasicCalls {
 
   /** The exception of a failed RPC has no stack trace, so this gives it the line that waited. */
   public static Object join(CompletableFuture<?> future) {
-    ProgramHooks.endIfWaiting(future);
     try {
       return future.join();
     } catch (CompletionException e) {
@@ -67,18 +66,13 @@ public final class BasicCalls {
     NodeThreads.runningThread().ifPresent(_ -> WaitCalls.yield());
   }
 
-  @Static(Thread.class)
-  public static void setDefaultUncaughtExceptionHandler(Thread.UncaughtExceptionHandler handler) {
-    NodeThreads.current().defaultHandler = handler;
-  }
-
   @Static(LockSupport.class)
   public static void unpark(Thread thread) {
     LockSupport.unpark(ProgramThread.behind(thread));
   }
 
   public static boolean isAlive(Thread thread) {
-    return thread.getState() != Thread.State.NEW && thread.getState() != Thread.State.TERMINATED;
+    return ProgramThread.behind(thread).isAlive();
   }
 
   public static boolean isVirtual(Thread thread) {
@@ -86,6 +80,28 @@ public final class BasicCalls {
   }
 
   public static long threadId(Thread thread) {
-    return thread.hashCode();
+    return thread instanceof ProgramThread face ? face.id : thread.threadId();
+  }
+
+  public static void setDaemon(Thread thread, boolean isDaemon) {
+    if (isVirtual(thread) && !isDaemon) {
+      throw new IllegalArgumentException("'false' not legal for virtual threads");
+    } else if (isAlive(thread)) {
+      throw new IllegalThreadStateException();
+    }
+    thread.setDaemon(isDaemon);
+  }
+
+  /** A virtual thread checks the priority, and then ignores it. */
+  @SuppressWarnings("ThreadPriorityCheck") // the program asks for it
+  public static void setPriority(Thread thread, int priority) {
+    thread.setPriority(priority);
+    if (isVirtual(thread)) {
+      thread.setPriority(Thread.NORM_PRIORITY);
+    }
+  }
+
+  public static ThreadFactory getThreadFactory(ThreadPoolExecutor pool) {
+    return pool.getThreadFactory() instanceof Workers it ? it.factory : pool.getThreadFactory();
   }
 }

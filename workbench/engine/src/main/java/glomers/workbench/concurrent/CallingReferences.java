@@ -37,9 +37,11 @@ public final class CallingReferences {
   private final ClassModel model;
   private final Map<String, ClassModel> program;
   private final List<Consumer<ClassBuilder>> lambdas = new ArrayList<>();
+  private final boolean locks; // whether the program has objects that lock themselves
   private int line;
 
-  private CallingReferences(ClassModel model, Map<String, ClassModel> program) {
+  private CallingReferences(ClassModel model, Map<String, ClassModel> program, boolean locks) {
+    this.locks = locks;
     this.model = model;
     this.program = program;
   }
@@ -47,7 +49,8 @@ public final class CallingReferences {
   /** Returns the pass for a program, whose class files are keyed by binary class name. */
   public static Function<ClassModel, ClassTransform> in(Map<String, byte[]> classes) {
     Map<String, ClassModel> program = ClassFiles.parse(classes);
-    return model -> new CallingReferences(model, program).transform();
+    boolean locks = JdkCall.allIn(program).anyMatch(it -> it.kind() == CallKind.LOCKS_ITSELF);
+    return model -> new CallingReferences(model, program, locks).transform();
   }
 
   private ClassTransform transform() {
@@ -79,7 +82,7 @@ public final class CallingReferences {
 
   private boolean needsLambda(DirectMethodHandleDesc target) {
     return JdkCall.of(target, program::get)
-        .filter(it -> it.mayWait() || Replacements.useOf(it).isPresent())
+        .filter(it -> Replacements.changes(it) || (locks && SelfLocking.concerns(it)))
         .isPresent();
   }
 

@@ -56,6 +56,11 @@ public final class ClockCalls {
     return systemUTC();
   }
 
+  @Static(ZoneId.class)
+  public static ZoneId systemDefault() {
+    return ZoneOffset.UTC;
+  }
+
   @Static({Math.class, StrictMath.class})
   public static double random() {
     return NodeThreads.current().random.nextDouble();

@@ -4,13 +4,14 @@ import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_void;
 
 import glomers.workbench.guard.ClassFiles;
+import glomers.workbench.guard.ProgramHooks;
 import glomers.workbench.guard.SynchronizedMethod;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
-import java.lang.classfile.CodeModel;
+import java.lang.classfile.CodeTransform;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
 import java.lang.classfile.Opcode;
@@ -24,6 +25,7 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.AccessFlag;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,22 +38,38 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class ConcurrentCode {
   private static final ClassDesc LOCKS = ClassFiles.desc(BasicCalls.class);
-  private static final MethodTypeDesc MONITOR = MethodTypeDesc.of(CD_void, CD_Object);
+  private static final MethodTypeDesc ON_OBJECT = MethodTypeDesc.of(CD_void, CD_Object);
+
+  /**
+   * A pool passes its hook the thread that runs the code, and not the one that the program sees.
+   */
+  private static final CodeTransform SHOW_THREAD =
+      new CodeTransform() {
+        @Override
+        public void atStart(CodeBuilder code) {
+          code.invokestatic(LOCKS, "currentThread", ClassFiles.type("()Ljava/lang/Thread;"))
+              .astore(1);
+        }
+
+        @Override
+        public void accept(CodeBuilder code, CodeElement element) {
+          code.with(element);
+        }
+      };
 
   private final SortedMap<String, byte[]> classes;
   private final Map<String, ClassModel> models;
   private final ThreadUse use;
+  private final boolean hasSelfLocking;
 
   /** {@code classes} holds a program's class files, keyed by binary class name. */
   public ConcurrentCode(SortedMap<String, byte[]> classes) {
     this.classes = ClassFiles.rewrite(classes, List.of(CallingReferences.in(classes)));
     models = ClassFiles.parse(this.classes);
+    List<CallKind> kinds = JdkCall.allIn(models).map(JdkCall::kind).toList();
+    hasSelfLocking = kinds.contains(CallKind.LOCKS_ITSELF);
     ThreadUse needed =
-        models.values().stream()
-            .flatMap(model -> model.methods().stream())
-            .flatMap(method -> method.code().stream().flatMap(CodeModel::elementStream))
-            .map(this::useOf)
-            .reduce(ThreadUse.NONE, (first, second) -> first.includes(second) ? first : second);
+        kinds.stream().map(it -> it.use).max(Comparator.naturalOrder()).orElse(ThreadUse.NONE);
     boolean lacksThreads = needed.includes(ThreadUse.WAITS) && JdkInternals.obstacle().isPresent();
     use = lacksThreads ? ThreadUse.CLOCKS : needed;
   }
@@ -78,19 +96,14 @@ public final class ConcurrentCode {
     return ClassFiles.internalName(ClassFiles.desc(type));
   }
 
-  private ThreadUse useOf(CodeElement element) {
-    Optional<JdkCall> call = resolve(element);
-    return call.flatMap(Replacements::useOf)
-        .filter(needed -> needed != ThreadUse.NONE)
-        .orElse(call.filter(JdkCall::mayWait).isPresent() ? ThreadUse.WAITS : ThreadUse.NONE);
-  }
-
   private Optional<JdkCall> resolve(CodeElement element) {
     return JdkCall.targetOf(element).flatMap(target -> JdkCall.of(target, models::get));
   }
 
   private ClassTransform in(ClassModel model) {
-    ClassTransform calls = ClassTransform.transformingMethodBodies(this::rewrite);
+    CodeTransform code = this::rewrite;
+    ClassTransform calls =
+        ClassFiles.eachMethod(it -> isBeforeExecute(it) ? code.andThen(SHOW_THREAD) : code);
     if (!use.includes(ThreadUse.WAITS)) {
       return calls;
     }
@@ -111,19 +124,40 @@ public final class ConcurrentCode {
     });
   }
 
+  private static boolean isBeforeExecute(MethodModel method) {
+    return method.methodName().equalsString("beforeExecute")
+        && method.methodType().equalsString("(Ljava/lang/Thread;Ljava/lang/Runnable;)V")
+        && !method.flags().has(AccessFlag.STATIC);
+  }
+
   private void rewrite(CodeBuilder code, CodeElement element) {
     boolean hasThreads = use.includes(ThreadUse.WAITS);
     switch (element) {
       case MonitorInstruction it when hasThreads ->
           monitor(code, it.opcode() == Opcode.MONITORENTER ? "enter" : "exit");
       case NewObjectInstruction it when hasThreads -> code.new_(standIn(it.className().asSymbol()));
-      case InvokeInstruction it when hasThreads || useOf(it) == ThreadUse.CLOCKS ->
+      case InvokeInstruction it ->
           resolve(it).ifPresentOrElse(call -> rewriteCall(code, it, call), () -> code.with(it));
       default -> code.with(element);
     }
   }
 
-  private static void rewriteCall(CodeBuilder code, InvokeInstruction original, JdkCall call) {
+  private void rewriteCall(CodeBuilder code, InvokeInstruction original, JdkCall call) {
+    boolean hasThreads = use.includes(ThreadUse.WAITS);
+    if (call.kind() == CallKind.WAITS) {
+      code.dup().invokestatic(ClassFiles.desc(ProgramHooks.class), "endIfWaiting", ON_OBJECT);
+    }
+    if (hasThreads && hasSelfLocking && SelfLocking.concerns(call)) {
+      SelfLocking.before(code, call, original.typeSymbol());
+    }
+    if (hasThreads || call.kind() == CallKind.SIMULATED_VALUE) {
+      replace(code, original, call);
+    } else {
+      code.with(original);
+    }
+  }
+
+  private static void replace(CodeBuilder code, InvokeInstruction original, JdkCall call) {
     MethodTypeDesc type = original.typeSymbol();
     JdkCall whole = call;
     Method supplier = Replacements.omittedArgument(call).orElse(null);
@@ -160,7 +194,7 @@ public final class ConcurrentCode {
   }
 
   private static void monitor(CodeBuilder code, String method) {
-    code.invokestatic(LOCKS, method, MONITOR);
+    code.invokestatic(LOCKS, method, ON_OBJECT);
   }
 
   private static ClassDesc standIn(ClassDesc type) {

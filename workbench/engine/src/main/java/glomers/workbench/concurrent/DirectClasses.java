@@ -98,7 +98,7 @@ public final class DirectClasses {
       DirectMethodHandleDesc target = JdkCall.targetOf(element).orElse(null);
       if (target != null) {
         String owner = ClassFiles.binaryName(target.owner());
-        if (JdkCall.of(target, this::model).filter(RefusedCalls::needsRewriting).isPresent()) {
+        if (JdkCall.of(target, this::model).filter(it -> it.kind().needsRewriting()).isPresent()) {
           return Optional.of(
               new SourceLocation(ClassFiles.sourceFile(method.parent().orElseThrow()), line));
         }

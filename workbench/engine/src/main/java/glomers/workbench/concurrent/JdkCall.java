@@ -3,6 +3,7 @@ package glomers.workbench.concurrent;
 import glomers.workbench.guard.ClassFiles;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -15,10 +16,11 @@ import java.lang.reflect.Executable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A call of one of the JDK's methods. Immutable.
@@ -27,10 +29,15 @@ import java.util.function.Function;
  * @param parameters the canonical names of the parameters' types
  */
 public record JdkCall(Class<?> owner, String name, List<String> parameters, boolean isStatic) {
-  /** Returns the class of {@code java.base} with this binary name, or else {@code Object}. */
+  /** Returns the JDK's class with this binary name, or else {@code Object}. */
   public static Class<?> classNamed(String name) {
-    Class<?> type = name.startsWith("java.") ? Class.forName(Object.class.getModule(), name) : null;
-    return type == null ? Object.class : type;
+    try {
+      return name.startsWith("java.")
+          ? Class.forName(name, false, ClassLoader.getPlatformClassLoader())
+          : Object.class;
+    } catch (ClassNotFoundException e) {
+      return Object.class;
+    }
   }
 
   /**
@@ -48,7 +55,7 @@ public record JdkCall(Class<?> owner, String name, List<String> parameters, bool
     }
     List<String> parameters =
         ClassFiles.type(target.lookupDescriptor()).parameterList().stream()
-            .map(it -> it.isPrimitive() ? it.displayName() : ClassFiles.binaryName(it))
+            .map(it -> it.isClassOrInterface() ? ClassFiles.binaryName(it) : it.displayName())
             .map(it -> it.replace('$', '.'))
             .toList();
     boolean isStatic = target.refKind() == MethodHandleInfo.REF_invokeStatic;
@@ -86,16 +93,34 @@ public record JdkCall(Class<?> owner, String name, List<String> parameters, bool
     return type.isAssignableFrom(owner) && name.matches(methods);
   }
 
-  /** Whether the call may wait. Locks don't count, because a lone thread never waits for one. */
-  boolean mayWait() {
-    return is(Object.class, "wait")
-        || is(Future.class, "get|join")
-        || is(BlockingQueue.class, "(put|take).*|transfer")
-        || (isOfConcurrent() && name.matches("(acquire|await|arriveAndAwait).*|exchange"));
+  CallKind kind() {
+    return JdkTable.INSTANCE.kindOf(this);
   }
 
-  boolean isOfConcurrent() {
-    return owner.getName().startsWith("java.util.concurrent.");
+  /**
+   * Says why a simulation refuses the call, in words that follow its name; empty if it does not.
+   */
+  public Optional<String> refusal() {
+    return kind().refusal();
+  }
+
+  boolean isConstructor() {
+    return name.equals(ConstantDescs.INIT_NAME);
+  }
+
+  /** Returns the call as the table writes it, such as {@code new(Runnable,String)}. */
+  String signature() {
+    return parameters.stream()
+        .map(it -> it.substring(it.lastIndexOf('.') + 1))
+        .collect(Collectors.joining(",", (isConstructor() ? "new" : name) + "(", ")"));
+  }
+
+  /** Returns each call of the JDK in a program's classes. */
+  static Stream<JdkCall> allIn(Map<String, ClassModel> program) {
+    return program.values().stream()
+        .flatMap(model -> model.methods().stream())
+        .flatMap(method -> method.code().stream().flatMap(CodeModel::elementStream))
+        .flatMap(element -> targetOf(element).flatMap(it -> of(it, program::get)).stream());
   }
 
   JdkCall plus(Class<?> parameter) {
@@ -114,7 +139,7 @@ public record JdkCall(Class<?> owner, String name, List<String> parameters, bool
   }
 
   boolean existsIn(Class<?> type) {
-    return name.equals(ConstantDescs.INIT_NAME)
+    return isConstructor()
         ? Arrays.stream(type.getConstructors()).anyMatch(it -> fits(it, 0))
         : Arrays.stream(type.getMethods()).anyMatch(it -> it.getName().equals(name) && fits(it, 0));
   }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /**
  * The monitors of a node's objects. Those of the JVM won't do, because the JVM wakes their waiters
@@ -47,6 +48,21 @@ final class Monitors {
         inUse.remove(object);
       }
     }
+  }
+
+  /** Waits until no other thread holds the monitor of an object that is wanted. */
+  void awaitRelease(SimulatedThread thread, Predicate<Object> isWanted) {
+    for (Object object : inUse.keySet().toArray()) {
+      if (isWanted.test(object)) {
+        enter(thread, object);
+        exit(thread, object);
+        return;
+      }
+    }
+  }
+
+  static boolean isEntering(SimulatedThread thread) {
+    return LockSupport.getBlocker(thread.thread) instanceof Monitor;
   }
 
   private static void acquire(SimulatedThread thread, Monitor monitor) {
@@ -108,7 +124,6 @@ final class Monitors {
   void lock(SimulatedThread thread, Lock lock) {
     thread.awaited = lock;
     lock.lock();
-
     holders.put(lock, thread);
   }
 

@@ -10,13 +10,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -31,6 +36,12 @@ public final class NodeThreads {
   /** The cause of the event that makes and starts the program. */
   public static final Object START = "main";
 
+  /**
+   * The most threads that a node may have at once, and the longest chain of them at one instant.
+   */
+  private static final int MAX_THREADS = 20_000;
+
+  private static final int PROGRESS_THREADS = 1_000;
   private static final int MAX_DESCRIBED = 3;
   private static final CarrierLocal<NodeThreads> CURRENT = new CarrierLocal<>(null);
 
@@ -38,13 +49,16 @@ public final class NodeThreads {
   final ProgramGuard guard;
   final ThreadObserver observer;
   final Monitors monitors = new Monitors(this);
-  final CommonPool commonPool = new CommonPool(this);
+  final StealingPool commonPool = new StealingPool(this, "ForkJoinPool.commonPool", 1);
   final RandomGenerator choices;
   final RandomGenerator random;
   Thread.UncaughtExceptionHandler defaultHandler; // null unless the program sets it
   long lastNanoTime = -1;
-  int created; // counts the threads
+  final Set<Thread> shutdownHooks = Collections.newSetFromMap(new IdentityHashMap<>());
+  // The threads that wait for a state of the JDK, which does not wake them.
+  final Map<SimulatedThread, BooleanSupplier> watching = new LinkedHashMap<>();
 
+  private final Map<String, Integer> counts = new TreeMap<>();
   private final ThreadUse use;
   private final OwnThreads own = new OwnThreads(this);
   private final Set<SimulatedThread> alive = new LinkedHashSet<>();
@@ -52,7 +66,7 @@ public final class NodeThreads {
   private final List<SimulatedThread> ready = new ArrayList<>();
   private SimulatedThread running; // null between turns
   private Throwable failure; // what ends the current event; usually null
-
+  private long resumedNanos = -1;
   private int started;
   private boolean isStopped;
 
@@ -143,7 +157,14 @@ public final class NodeThreads {
         alive.remove(next);
       }
       throwFailure();
-      commonPool.afterTurn(next);
+      if (next.executor instanceof StealingPool pool) {
+        pool.afterTurn(next);
+      }
+      watching.forEach((thread, isReached) -> {
+        if (isReached.getAsBoolean()) {
+          LockSupport.unpark(thread.thread);
+        }
+      });
     }
   }
 
@@ -178,6 +199,8 @@ public final class NodeThreads {
       thread.number = ++started;
       alive.add(thread);
       observer.starts(thread);
+      thread.lineage = Objects.requireNonNullElseGet(thread.lineage, this::newLineage);
+      limitThreads();
     } else if (thread.own != null && isWokenByRpc(thread)) {
       guard.blocked(ProgramFrames.place(" at ", thread.stack()));
     }
@@ -186,6 +209,36 @@ public final class NodeThreads {
       int at = Collections.binarySearch(ready, thread, Comparator.comparingInt(it -> it.number));
       ready.add(at < 0 ? -at - 1 : at, thread);
     }
+  }
+
+  /** Halts the node if it has too many threads. The JDK calls this, so it must not throw. */
+  private void limitThreads() {
+    if (alive.size() <= MAX_THREADS) {
+      return;
+    }
+    if (alive.stream().anyMatch(it -> it.lineage.multiplies())) {
+      guard.startsThreadsEndlessly();
+    } else {
+      String text = "it has " + MAX_THREADS + " threads that have not ended, and starts another";
+      guard.refuse(Located.of(text, ProgramFrames.atCaller()));
+    }
+  }
+
+  /** Returns the lineage of a thread that the running code starts, and halts an endless chain. */
+  Lineage newLineage() {
+    boolean hasParent = running != null && running.isOfProgram();
+    Lineage lineage = hasParent ? running.lineage.child(host.nanoTime()) : new Lineage();
+    if (lineage.length() > MAX_THREADS) {
+      guard.startsThreadsEndlessly();
+    } else if (lineage.length() % PROGRESS_THREADS == PROGRESS_THREADS - 1) {
+      guard.progress(); // so that the limit ends the chain, on a slow machine as on a fast one
+    }
+    return lineage;
+  }
+
+  /** Returns 0 at the first call with this name, and then the following numbers. */
+  int count(String name) {
+    return counts.merge(name, 1, Integer::sum) - 1;
   }
 
   /** Whether a thread has waited for a reply indirectly, as with {@code allOf} or a latch. */
@@ -205,6 +258,17 @@ public final class NodeThreads {
         .filter(other -> other != blocked)
         .flatMap(other -> Arrays.stream(other.stack()))
         .anyMatch(frame -> frame.getClassName().startsWith(type));
+  }
+
+  /** Returns the living threads of a group that the program has made. */
+  List<ProgramThread> threadsOf(ThreadGroup group) {
+    if (group == ProgramThread.MAIN) {
+      throw running.unsupported("uses the threads of the main group");
+    }
+    return alive.stream()
+        .map(it -> it.face)
+        .filter(it -> group.parentOf(it.getThreadGroup()))
+        .toList();
   }
 
   void died(Throwable thrown, boolean isTask) {
@@ -264,5 +328,10 @@ public final class NodeThreads {
   /** Lets the pauses of a node not count as waits of its tasks. */
   public void resumed() {
     own.restartClocks();
+    resumedNanos = host.nanoTime();
+  }
+
+  boolean hasJustResumed() {
+    return resumedNanos == host.nanoTime();
   }
 }

@@ -16,6 +16,14 @@ public final class OwnRandom extends Random {
     return INSTANCE;
   }
 
+  /** The constructor of the superclass calls this, too. */
+  @Override
+  public synchronized void setSeed(long seed) {
+    if (INSTANCE != null) {
+      throw new UnsupportedOperationException();
+    }
+  }
+
   @Override
   protected int next(int bits) {
     return (int) (ClockCalls.nextSeed() >>> (Long.SIZE - bits));

@@ -31,6 +31,7 @@ final class OwnThread {
     this.node = node;
     simulated = new ProgramThread(this::work, name).simulated;
     simulated.own = this;
+    simulated.face.setDaemon(!name.equals(NodeThreads.START));
     simulated.thread.start();
   }
 

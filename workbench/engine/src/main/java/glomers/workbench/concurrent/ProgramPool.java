@@ -1,19 +1,20 @@
 package glomers.workbench.concurrent;
 
+import java.lang.reflect.InvocationTargetException;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionHandler;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Stands in for {@link ThreadPoolExecutor}. Its threads are simulated. A spare thread ends as soon
- * as it is idle, because the JDK would measure that time with the machine's clock.
+ * Stands in for {@link ThreadPoolExecutor}. Its threads are simulated, and so is the time for which
+ * an idle one waits.
  */
 public class ProgramPool extends ThreadPoolExecutor {
   private final NodeThreads node = NodeThreads.current();
-  private final CountDownLatch ended = new CountDownLatch(1);
+  private final BlockingQueue<Runnable> queue;
 
   public ProgramPool(int core, int max, long idle, TimeUnit unit, BlockingQueue<Runnable> queue) {
     this(core, max, idle, unit, queue, new AbortPolicy());
@@ -48,40 +49,71 @@ public class ProgramPool extends ThreadPoolExecutor {
       BlockingQueue<Runnable> queue,
       ThreadFactory factory,
       RejectedExecutionHandler handler) {
-    // A pool with one thread keeps it, so that its tasks stay ordered for the race detector.
-    super(max == 1 ? 1 : core, max, 0, unit, queue, handler);
-    setThreadFactory(task -> {
-      ProgramThread worker = (ProgramThread) factory.newThread(task);
-      worker.simulated.executor = this;
-      return worker.simulated.thread;
+    super(
+        core,
+        max,
+        idle,
+        unit,
+        inVirtualTime(Objects.requireNonNull(queue, "workQueue"), max),
+        handler);
+    this.queue = queue;
+    super.setThreadFactory(new Workers(this, factory));
+  }
+
+  /** Returns the queue that the superclass uses, whose {@code poll} has a simulated timeout. */
+  private static BlockingQueue<Runnable> inVirtualTime(BlockingQueue<Runnable> queue, int max) {
+    return Workers.queue((_, method, arguments) -> {
+      if (method.getName().equals("poll") && arguments != null) {
+        return awaitTask(queue, (long) arguments[0], max);
+      }
+      try {
+        return method.invoke(queue, arguments);
+      } catch (InvocationTargetException e) {
+        throw e.getCause();
+      }
     });
+  }
+
+  private static Runnable awaitTask(BlockingQueue<Runnable> queue, long nanos, int max)
+      throws InterruptedException {
+    Runnable[] task = {queue.poll()};
+    if (task[0] == null && max == 1 && !NodeThreads.current().observer.allowsSpareThreads()) {
+      return queue.take(); // the only thread stays, so that its tasks remain ordered
+    } else if (task[0] == null
+        && nanos > 0
+        && NodeThreads.current().observer.allowsSpareThreads()) {
+      WaitCalls.within(nanos, Alarm.Kind.IDLE, queue, () -> task[0] = queue.take());
+    }
+    return task[0];
   }
 
   @Override
   public void execute(Runnable task) {
     node.observer.releases(this);
-    super.execute(task);
-    if (getQueue().size() > getPoolSize() - getActiveCount()) {
+    Workers.mayReject(this, () -> super.execute(task));
+    // Counting the active threads takes as long as there are threads.
+    if (!queue.isEmpty() && queue.size() > super.getPoolSize() - super.getActiveCount()) {
       node.observer.queues();
     }
   }
 
   @Override
-  public void allowCoreThreadTimeOut(boolean allows) {}
+  public BlockingQueue<Runnable> getQueue() {
+    return queue;
+  }
 
   @Override
-  protected void terminated() {
-    ended.countDown();
+  public void setThreadFactory(ThreadFactory factory) {
+    super.setThreadFactory(new Workers(this, factory));
   }
 
   @Override
   public boolean awaitTermination(long time, TimeUnit unit) throws InterruptedException {
-    return WaitCalls.await(ended, time, unit);
+    return WaitCalls.until(unit.toNanos(time), this, super::isTerminated);
   }
 
-  /** The JDK's text has an identity hash code, and ends up in the message of a rejection. */
   @Override
   public String toString() {
-    return "ThreadPoolExecutor";
+    return Workers.describe(super.toString());
   }
 }

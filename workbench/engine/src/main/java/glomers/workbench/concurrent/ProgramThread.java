@@ -5,8 +5,11 @@ package glomers.workbench.concurrent;
  * SimulatedThread} runs its code.
  */
 public class ProgramThread extends Thread {
+  /** The group of the threads that name no other. Simulations share it, but can't look into it. */
+  static final ThreadGroup MAIN = new ThreadGroup("main");
+
   final SimulatedThread simulated;
-  private final int id;
+  final int id;
   boolean isOfVirtual;
 
   public ProgramThread() {
@@ -14,18 +17,38 @@ public class ProgramThread extends Thread {
   }
 
   public ProgramThread(Runnable task) {
-    this(task, "Thread-" + NodeThreads.current().created);
+    this(null, task);
   }
 
   public ProgramThread(String name) {
-    this(null, name);
+    this(null, null, name);
   }
 
-  @SuppressWarnings("this-escape") // the simulated thread uses this object only after its start
   public ProgramThread(Runnable task, String name) {
-    super(task, name);
+    this(null, task, name);
+  }
+
+  public ProgramThread(ThreadGroup group, Runnable task) {
+    this(group, task, "Thread-" + NodeThreads.current().count("Thread"));
+  }
+
+  public ProgramThread(ThreadGroup group, String name) {
+    this(group, null, name);
+  }
+
+  public ProgramThread(ThreadGroup group, Runnable task, String name) {
+    this(group, task, name, 0);
+  }
+
+  // The simulated thread uses this object only after its start.
+  @SuppressWarnings({"this-escape", "ThreadPriorityCheck"})
+  public ProgramThread(ThreadGroup group, Runnable task, String name, long stackSize) {
     NodeThreads node = NodeThreads.current();
-    id = ++node.created;
+    Thread parent = node.running() == null ? null : node.running().face;
+    super(group != null ? group : parent == null ? MAIN : parent.getThreadGroup(), task, name);
+    id = node.count("id") + 1;
+    setDaemon(parent == null || parent.isDaemon());
+    setPriority(parent == null ? NORM_PRIORITY : parent.getPriority());
     simulated = new SimulatedThread(node, this);
   }
 
@@ -41,7 +64,6 @@ public class ProgramThread extends Thread {
 
   @Override
   public void interrupt() {
-
     simulated.hasTimedOut = false;
     simulated.thread.interrupt();
   }
@@ -53,8 +75,7 @@ public class ProgramThread extends Thread {
 
   @Override
   public State getState() {
-
-    return simulated.thread.getState();
+    return simulated.state();
   }
 
   @Override

@@ -14,8 +14,8 @@ import java.util.TimerTask;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.DelayQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -32,6 +32,8 @@ final class Replacements {
           ProgramPool.class,
           ScheduledThreadPoolExecutor.class,
           ProgramScheduler.class,
+          ForkJoinPool.class,
+          ProgramForkJoinPool.class,
           Timer.class,
           ProgramTimer.class,
           TimerTask.class,
@@ -39,28 +41,22 @@ final class Replacements {
           DelayQueue.class,
           ProgramDelayQueue.class);
 
-  private static final Map<Class<?>, ThreadUse> USES =
-      Map.of(
-          BasicCalls.class,
-          ThreadUse.NONE,
-          ClockCalls.class,
-          ThreadUse.CLOCKS,
-          AttemptCalls.class,
-          ThreadUse.WAITS,
-          WaitCalls.class,
-          ThreadUse.THREADS,
-          ThreadCalls.class,
-          ThreadUse.THREADS);
-
   private static final Map<String, List<Method>> METHODS =
-      USES.keySet().stream()
+      Stream.of(
+              BasicCalls.class,
+              ClockCalls.class,
+              JvmCalls.class,
+              AttemptCalls.class,
+              WaitCalls.class,
+              ThreadCalls.class,
+              ForkJoinCalls.class)
           .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
           .filter(method -> Modifier.isPublic(method.getModifiers()))
           .collect(Collectors.groupingBy(Method::getName));
 
   private static final List<Omitted> OMITTED =
       List.of(
-          new Omitted(CompletionStage.class, ".*Async|delayedExecutor", "commonPool"),
+          new Omitted(CompletionStage.class, ".*Async|delayedExecutor", "asyncPool"),
           new Omitted(Executors.class, "new.*", "defaultThreadFactory"),
           new Omitted(TemporalAccessor.class, "now", "systemUTC"),
           new Omitted(Date.class, "<init>", "currentTimeMillis"),
@@ -77,14 +73,9 @@ final class Replacements {
    */
   private record Omitted(Class<?> owner, String methods, String supplier) {}
 
-  /** Returns what a program needs to make this call; empty if the call has no replacement. */
-  static Optional<ThreadUse> useOf(JdkCall call) {
-    if (call.owner() == ThreadLocalRandom.class) {
-      return Optional.of(ThreadUse.CLOCKS);
-    } else if (call.name().equals("<init>") && STAND_INS.containsKey(call.owner())) {
-      return Optional.of(ThreadUse.THREADS).filter(_ -> call.existsIn(STAND_INS.get(call.owner())));
-    }
-    return method(call).or(() -> omittedArgument(call)).map(it -> USES.get(it.getDeclaringClass()));
+  /** Whether the program's code must change where it makes this call. */
+  static boolean changes(JdkCall call) {
+    return call.kind().use != ThreadUse.NONE || method(call).isPresent();
   }
 
   /** Returns our method that replaces the call. */

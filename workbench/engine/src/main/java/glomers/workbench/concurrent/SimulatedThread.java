@@ -35,7 +35,9 @@ public final class SimulatedThread implements ProgramGuard.Carried {
   Object executor; // whose tasks it runs; usually null
   Object awaited; // what the program's latest call that may wait was made on
   boolean hasTimedOut; // whether an alarm has interrupted its wait
+  boolean isTimed; // whether an alarm will end its wait
   int yields; // since it last waited
+  Lineage lineage; // null until it is started, or queued in a pool
 
   // The JDK's task that continues the thread; null while the thread waits. Guarded by this.
   private Runnable continuation;
@@ -47,34 +49,39 @@ public final class SimulatedThread implements ProgramGuard.Carried {
     thread = JdkInternals.unstarted(this::schedule, CarrierLocal.shared(this::run));
   }
 
+  @SuppressWarnings("DoNotCall") // the face is never started, so its code runs on this thread
   private void run() {
     try {
-      runCode();
+      face.run();
+    } catch (Throwable e) {
+      uncaught(e);
+    }
+  }
 
+  /** Handles what ends the program's code on this thread. */
+  void uncaught(Throwable thrown) {
+    try {
+      if (thrown instanceof OutOfMemoryError || thrown instanceof ProgramGuard.HaltedError) {
+        node.fail(thrown);
+      } else if (!isHandled(thrown)) {
+        node.died(thrown, /* isTask= */ false);
+      }
     } catch (RuntimeException | Error e) {
       node.fail(e);
     }
   }
 
-  @SuppressWarnings("DoNotCall") // the face is never started, so its code runs on this thread
-  private void runCode() {
+  private boolean isHandled(Throwable thrown) {
+    node.guard.endIfStopped();
+    Thread.UncaughtExceptionHandler handler = face.getUncaughtExceptionHandler();
+    handler = handler.getClass() == ThreadGroup.class ? node.defaultHandler : handler;
     try {
-      face.run();
-    } catch (OutOfMemoryError | ProgramGuard.HaltedError e) {
-      throw e;
-    } catch (Throwable e) {
-      node.guard.endIfStopped();
-      Thread.UncaughtExceptionHandler handler = face.getUncaughtExceptionHandler();
-      handler = handler instanceof ThreadGroup ? node.defaultHandler : handler;
-      try {
-        if (handler != null) {
-          handler.uncaughtException(face, e);
-          return;
-        }
-      } catch (RuntimeException ignored) {
-        // The JVM ignores it, too. The first exception remains unhandled.
+      if (handler != null) {
+        handler.uncaughtException(face, thrown);
       }
-      node.died(e, /* isTask= */ false);
+      return handler != null;
+    } catch (RuntimeException ignored) {
+      return false; // the JVM ignores it, too
     }
   }
 
@@ -187,11 +194,22 @@ public final class SimulatedThread implements ProgramGuard.Carried {
 
   /** Returns the name that the program has given the thread, if it has. */
   public Optional<String> name() {
-    return Optional.of(face.getName()).filter(name -> !name.matches("|(Thread|ForkJoin.*)-\\d+"));
+    return Optional.of(face.getName())
+        .filter(name -> !name.matches("|ForkJoin.*|(Thread|Timer|pool-\\d+-thread)-\\d+"));
   }
 
   public boolean isAlive() {
     return thread.isAlive();
+  }
+
+  /** Returns the state that a real thread would have. */
+  Thread.State state() {
+    if (thread.getState() != Thread.State.WAITING) {
+      return thread.getState();
+    } else if (Monitors.isEntering(this)) {
+      return Thread.State.BLOCKED;
+    }
+    return isTimed ? Thread.State.TIMED_WAITING : Thread.State.WAITING;
   }
 
   StackTraceElement[] stack() {

@@ -1,10 +1,16 @@
 package glomers.workbench.concurrent;
 
 import glomers.common.node.Environment;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.SynchronousQueue;
@@ -18,10 +24,25 @@ public final class ThreadCalls {
 
   @Static(Thread.class)
   public static Thread startVirtualThread(Runnable task) {
-    ProgramThread thread = new ProgramThread(task, "");
-    thread.isOfVirtual = true;
-    thread.start();
-    return thread;
+    return start(Thread.ofVirtual(), task);
+  }
+
+  /** A real builder would take these settings from the thread that runs the code. */
+  @Static(Thread.class)
+  public static Thread.Builder.OfPlatform ofPlatform() {
+    Thread parent = BasicCalls.currentThread();
+    return Thread.ofPlatform()
+        .group(parent.getThreadGroup())
+        .daemon(parent.isDaemon())
+        .priority(parent.getPriority());
+  }
+
+  public static int activeCount(ThreadGroup group) {
+    return NodeThreads.current().threadsOf(group).size();
+  }
+
+  public static void interrupt(ThreadGroup group) {
+    NodeThreads.current().threadsOf(group).forEach(Thread::interrupt);
   }
 
   public static Thread start(Thread.Builder builder, Runnable task) {
@@ -43,38 +64,44 @@ public final class ThreadCalls {
   private static Thread like(Thread model, Runnable task) {
     ProgramThread thread =
         model.getName().matches("Thread-\\d+") // that number counts the threads of all simulations
-            ? new ProgramThread(task)
-            : new ProgramThread(task, model.getName());
+            ? new ProgramThread(model.getThreadGroup(), task)
+            : new ProgramThread(model.getThreadGroup(), task, model.getName());
     thread.isOfVirtual = model.isVirtual();
     thread.setDaemon(model.isDaemon());
+    BasicCalls.setPriority(thread, model.getPriority());
     thread.setUncaughtExceptionHandler(model.getUncaughtExceptionHandler());
     return thread;
   }
 
   @Static(Executors.class)
   public static ThreadFactory defaultThreadFactory() {
-    return ProgramThread::new;
+    String prefix = "pool-" + (NodeThreads.current().count("pool") + 1) + "-thread-";
+    return factory(ofPlatform().name(prefix, 1).daemon(false).priority(Thread.NORM_PRIORITY));
   }
 
   @Static(Executors.class)
   public static ExecutorService newVirtualThreadPerTaskExecutor() {
-    return newCachedThreadPool(factory(Thread.ofVirtual()));
+    return newThreadPerTaskExecutor(factory(Thread.ofVirtual()));
   }
 
   @Static(Executors.class)
   public static ExecutorService newThreadPerTaskExecutor(ThreadFactory factory) {
-    return newCachedThreadPool(factory);
+    return Executors.unconfigurableExecutorService(unbounded(0, factory));
   }
 
   @Static(Executors.class)
   public static ExecutorService newCachedThreadPool(ThreadFactory factory) {
+    return unbounded(60, factory);
+  }
+
+  private static ExecutorService unbounded(long idleSeconds, ThreadFactory factory) {
     return new ProgramPool(
-        0, Integer.MAX_VALUE, 0, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
+        0, Integer.MAX_VALUE, idleSeconds, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
   }
 
   @Static(Executors.class)
   public static ExecutorService newSingleThreadExecutor(ThreadFactory factory) {
-    return newFixedThreadPool(1, factory);
+    return Executors.unconfigurableExecutorService(newFixedThreadPool(1, factory));
   }
 
   @Static(Executors.class)
@@ -84,7 +111,7 @@ public final class ThreadCalls {
 
   @Static(Executors.class)
   public static ScheduledExecutorService newSingleThreadScheduledExecutor(ThreadFactory factory) {
-    return new ProgramScheduler(1, factory);
+    return Executors.unconfigurableScheduledExecutorService(new ProgramScheduler(1, factory));
   }
 
   @Static(Executors.class)
@@ -92,13 +119,32 @@ public final class ThreadCalls {
     return new ProgramScheduler(size, factory);
   }
 
+  public static List<Future<Object>> invokeAll(
+      ExecutorService pool, Collection<Callable<Object>> tasks, long time, TimeUnit unit)
+      throws InterruptedException {
+    List<Future<Object>> futures = new ArrayList<>();
+    try {
+      tasks.forEach(task -> futures.add(pool.submit(task)));
+      WaitCalls.until(unit.toNanos(time), pool, () -> futures.stream().allMatch(Future::isDone));
+      return futures;
+    } finally {
+      futures.forEach(future -> future.cancel(true));
+    }
+  }
+
+  public static Object invokeAny(
+      ExecutorService pool, Collection<Callable<Object>> tasks, long time, TimeUnit unit)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    return WaitCalls.orThrow(unit.toNanos(time), pool, () -> pool.invokeAny(tasks));
+  }
+
   /** Returns the executor of a future's {@code Async} methods. */
   public static Executor defaultExecutor(CompletableFuture<?> future) {
-    return commonPool();
+    return asyncPool();
   }
 
   /** Supplies the executor that a call leaves out. */
-  public static Executor commonPool() {
+  public static Executor asyncPool() {
     return NodeThreads.current().commonPool;
   }
 
@@ -129,6 +175,9 @@ public final class ThreadCalls {
   private static Environment.Timer later(long nanos, Alarm.Kind kind, Runnable task) {
     NodeThreads node = NodeThreads.current();
     Runnable ordered = node.handOver(task);
-    return node.after(nanos, kind, () -> new ProgramThread(ordered).start());
+    return node.after(
+        nanos,
+        kind,
+        () -> new ProgramThread(ordered, "ForkJoinPool.commonPool-delayScheduler").start());
   }
 }

@@ -13,6 +13,11 @@ public interface ThreadObserver {
   /** The running code gives a task to an executor whose threads are all busy. */
   default void queues() {}
 
+  /** Whether a pool may keep a spare thread for its next task. */
+  default boolean allowsSpareThreads() {
+    return true;
+  }
+
   /** What the running code has done so far happens before each later {@link #acquires}. */
   default void releases(Object channel) {}
 

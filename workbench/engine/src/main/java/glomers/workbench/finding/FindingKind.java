@@ -155,6 +155,13 @@ public enum FindingKind {
           "How many new timers does the task start each time it runs?",
           "Does the task call node.every or node.runLater, although it already repeats?"),
       ENDS),
+  THREADS_MULTIPLY(
+      TIMER_STORM.id,
+      "threads that do not multiply",
+      List.of(
+          "Which code does the new thread run, and does that code start a thread again?",
+          "What would have to be true for a thread to start no other?"),
+      ENDS),
   NOT_QUIET(
       "not-quiet", "nodes that stop retrying once every node has every value", DEPENDS_ON_TIME),
   // The program and its processes.

@@ -36,7 +36,7 @@ public final class ProgramFrames {
   }
 
   /** Returns " at " and the program's innermost line on this thread's stack; empty without one. */
-  static Located atCaller() {
+  public static Located atCaller() {
     return place(" at ", new Throwable().getStackTrace());
   }
 

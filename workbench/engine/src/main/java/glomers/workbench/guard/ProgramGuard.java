@@ -237,6 +237,13 @@ public final class ProgramGuard {
     return halt(failed(Located.of(node.id() + " made a blocking call", place, BLOCKING)));
   }
 
+  /** Halts the running call, which starts a thread of an endless series. */
+  public Error startsThreadsEndlessly() {
+    Located text =
+        Located.of(node.id() + "'s threads start threads without end", ProgramFrames.atCaller());
+    return halt(new Finding(FindingKind.THREADS_MULTIPLY, Optional.of(node.id()), text));
+  }
+
   /** Halts the running call, because the program does what a simulation can't imitate. */
   public Error refuse(Located what) {
     return halt(notSimulated(what));
@@ -371,7 +378,8 @@ public final class ProgramGuard {
     Optional<Thread> simulated = carried().map(Carried::thread);
     Thread thread = simulated.orElse(watchdog.thread());
     Located place = ProgramFrames.place(" at ", thread.getStackTrace());
-    boolean isRunning = thread.getState() == Thread.State.RUNNABLE;
+    // A simulated thread may be between two turns, so only its carrier shows whether code runs.
+    boolean isRunning = watchdog.thread().getState() == Thread.State.RUNNABLE;
     if (simulated.isPresent() && !isRunning) { // such as a wait in a static initializer
       return notSimulated(Located.of("the JVM can't suspend the thread that waits", place));
     }

@@ -6,8 +6,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 
 /**
- * The methods that a program calls after {@link EndableLoops} has rewritten it. Each consults the
- * current thread's {@link ProgramGuard}, if there is one. Thread-safe.
+ * The methods that a program calls once it has been rewritten. Each consults the current thread's
+ * {@link ProgramGuard}, if there is one. Thread-safe.
  */
 public final class ProgramHooks {
   /** The advice for code that waits on one of the node's own threads. */

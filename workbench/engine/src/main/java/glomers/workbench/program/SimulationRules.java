@@ -9,7 +9,6 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import glomers.workbench.concurrent.JdkCall;
-import glomers.workbench.concurrent.RefusedCalls;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,9 +22,9 @@ import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
 
 /**
- * Finds the {@linkplain RefusedCalls calls that a simulation does not offer}. It sees calls of the
- * JDK in the program's source, not what a call does inside of the JDK or by reflection. Used for
- * one file.
+ * Finds the {@linkplain JdkCall#refusal calls that a simulation does not offer}. It sees calls of
+ * the JDK in the program's source, not what a call does inside of the JDK or by reflection. Used
+ * for one file.
  */
 final class SimulationRules extends TreePathScanner<Void, Void> {
   private final CompilationUnitTree unit;
@@ -90,7 +89,7 @@ final class SimulationRules extends TreePathScanner<Void, Void> {
                 .map(it -> types.erasure(it.asType()).toString())
                 .toList(),
             called.getModifiers().contains(Modifier.STATIC));
-    RefusedCalls.of(call).ifPresent(message -> report(tree, called, owner, message));
+    call.refusal().ifPresent(message -> report(tree, called, owner, message));
   }
 
   private void report(Tree tree, Element called, TypeElement owner, String message) {

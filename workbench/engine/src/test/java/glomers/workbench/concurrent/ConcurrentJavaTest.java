@@ -3,6 +3,7 @@ package glomers.workbench.concurrent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import glomers.workbench.program.LoadedProgram;
+import glomers.workbench.program.Source;
 import glomers.workbench.run.TestRuns;
 import glomers.workbench.scenario.Challenge;
 import glomers.workbench.scenario.Scenario;
@@ -55,6 +56,7 @@ class ConcurrentJavaTest {
           var q = new DelayQueue<Due>(); q.add(new Due(System.nanoTime() + 50_500_000)); say(q.poll(10, MILLISECONDS)); q.take(); say("due"); | 10 null, 50 due
           var t = new Thread(() -> { throw new java.lang.Error("boom"); }); t.setUncaughtExceptionHandler((_, e) -> say(e.getMessage())); t.start(); | 0 boom
           long millis = System.currentTimeMillis(); var then = Instant.now(); Thread.sleep(250); say(new Date().getTime() - millis + " " + Duration.between(then, Clock.systemUTC().instant()) + " " + LocalTime.now()); | 250 250 PT0.25S 00:00:00.250
+          say(Runtime.getRuntime().availableProcessors() + " " + ZoneId.systemDefault()); | 0 2 Z
           say(System.nanoTime() < System.nanoTime()); say(new Random(42).nextInt() + " " + UUID.randomUUID().version()); | 0 true, 0 -1170105035 4
           """)
   void the_code_logs_this(String code, String expected) throws Exception {
@@ -111,6 +113,26 @@ class ConcurrentJavaTest {
 
     assertThat(log(Snippets.inThread(directory, "Math.random();" + draws, ""), scenario(1)))
         .isEqualTo(log(Snippets.inThread(directory, draws, ""), scenario(1)));
+  }
+
+  @Test
+  void a_program_without_threads_leaves_the_jvm_alone() throws Exception {
+    String code =
+        "Thread.setDefaultUncaughtExceptionHandler(this::handle); node.log(Thread.currentThread().getName());";
+    String members = "void handle(Thread thread, Throwable thrown) {}";
+
+    assertThat(log(Source.load(directory, Source.program(code, members)), scenario(1)))
+        .startsWith("handler-");
+    assertThat(String.valueOf(Thread.getDefaultUncaughtExceptionHandler())).doesNotContain("Mine");
+  }
+
+  @Test
+  void a_shutdown_hook_stays_out_of_the_jvm() throws Exception {
+    String code =
+        "var hook = new Thread(); Runtime.getRuntime().addShutdownHook(hook);"
+            + " say(Runtime.class.getMethod(\"removeShutdownHook\", Thread.class).invoke(Runtime.getRuntime(), hook));";
+
+    assertThat(log(Snippets.inThread(directory, code, ""), scenario(1))).isEqualTo("0 false");
   }
 
   private static Scenario scenario(long seed) {

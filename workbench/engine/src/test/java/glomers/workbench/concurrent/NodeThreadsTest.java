@@ -147,6 +147,8 @@ class NodeThreadsTest {
   @ValueSource(
       strings = {
         "while (values != null) Thread.yield();",
+        "while (true) new Thread(safe(() -> DAYS.sleep(1))).start();",
+        "new ScheduledThreadPoolExecutor(1).getQueue().clear();",
         "new Exchanger<>().exchange(1, 1, DAYS);",
         "var m = new ConcurrentHashMap<>(); for (int i = 0; i < 2; i++) go(() -> m.compute(1, (_, _) -> { LockSupport.parkNanos(1); return 1; }));"
       })
@@ -155,6 +157,34 @@ class NodeThreadsTest {
 
     assertThat(outcome.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(outcome.reason().orElseThrow().message()).contains("Mine.java:8", "--real");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "go(this::run);",
+        "CompletableFuture.runAsync(safe(this::run));",
+        "for (int i = 0; i < 4; i++) go(() -> { Thread.sleep(100); run(); });"
+      })
+  void threads_that_start_threads_without_end_are_named_with_their_line(String code)
+      throws Exception {
+    Outcome outcome = Simulation.run(ONE_NODE, Snippets.inThread(directory, code, ""));
+
+    assertThat(outcome.verdict()).isEqualTo(Verdict.INVALID);
+    assertThat(outcome.reason().orElseThrow().message())
+        .startsWith("n0's threads start threads without end at Mine.java:");
+  }
+
+  @Test
+  void a_fixed_rate_makes_up_for_a_pause() throws Exception {
+    String code =
+        "var f = Executors.newScheduledThreadPool(1).scheduleAtFixedRate(() -> say(1), 100, 100, MILLISECONDS); Thread.sleep(450); f.cancel(false);";
+    Scenario paused =
+        scenario(
+            "\"faults\": [{\"fault\": \"pause\", \"from\": \"0.15 s\", \"to\": \"0.35 s\", \"nodes\": [\"n0\"]}]");
+
+    assertThat(ConcurrentJavaTest.log(Snippets.inThread(directory, code, ""), paused))
+        .isEqualTo("100 1, 350 1, 350 1, 400 1");
   }
 
   @Tag("slow")

@@ -18,18 +18,20 @@ class SimulationRulesTest {
       quoteCharacter = '`',
       textBlock =
           """
-          new Thread(null, null, "t", 1).start();                 | new Thread can use a thread or a process that
-          Runnable r = Executors::newWorkStealingPool;            | Executors.newWorkStealingPool can use a thread
-          new ForkJoinPool(2) {}.submit(() -> 1);                 | new ForkJoinPool can use a thread
-          ForkJoinTask.adapt(() -> {}).fork();                    | ForkJoinTask.fork can use a thread
+          new Thread(null, null, "t", 1, false).start();          | new Thread can use a thread or a process that
+          Runnable r = Executors::privilegedThreadFactory;        | Executors.privilegedThreadFactory can use a thread
+          new SubmissionPublisher() {}.submit(1);                 | new SubmissionPublisher can use a thread
+          Runtime.getRuntime().freeMemory();                      | Runtime.freeMemory uses the real JVM
           java.util.stream.Gatherers.mapConcurrent(2, it -> it);  | Gatherers.mapConcurrent can use a thread
           values.parallelStream().count();                        | Collection.parallelStream can use a thread
           values.stream().parallel().count();                     | BaseStream.parallel can use a thread
           try { new Exchanger<>().exchange(1, 5, TimeUnit.DAYS); } catch (Exception e) {} | Exchanger.exchange waits for the machine's clock
-          ((Timer) null).schedule(null, new Date(5));             | Timer.schedule waits for the machine's clock
+          java.util.concurrent.locks.LockSupport.parkUntil(5);    | LockSupport.parkUntil waits for the machine's clock
           java.time.LocalDate.now(java.time.ZoneOffset.UTC);      | LocalDate.now reads the machine's clock
           java.time.chrono.IsoChronology.INSTANCE.dateNow();      | IsoChronology.dateNow reads the
           Calendar.getInstance();                                 | Calendar.getInstance reads the
+          new GregorianCalendar();                                | new GregorianCalendar reads the
+          java.lang.management.ManagementFactory.getRuntimeMXBean(); | ManagementFactory.getRuntimeMXBean uses the real
           new java.security.SecureRandom();                       | new java.security.SecureRandom uses random numbers
           java.util.random.RandomGenerator.of("Random");          | RandomGenerator.of uses random numbers
           java.util.random.RandomGeneratorFactory.getDefault().create(); | RandomGeneratorFactory.create uses random

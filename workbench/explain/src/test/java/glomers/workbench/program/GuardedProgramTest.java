@@ -267,8 +267,9 @@ class GuardedProgramTest {
     // The compiler's rules refuse it, but a library may start a thread, too.
     Outcome outcome =
         simulate(
-            "var started = ForkJoinTask.adapt(() -> { Thread.currentThread().setName(\"mine\"); node.log(\"hello\"); });"
-                + " var pool = new ForkJoinPool(1); pool.execute(started); while (!started.isDone()) { } pool.shutdown();",
+            "var started = new FutureTask<>(() -> node.log(\"hello\"), 1);"
+                + " try { Thread.class.getConstructor(Runnable.class, String.class).newInstance(started, \"mine\").start(); } catch (Exception e) {}"
+                + " while (!started.isDone()) { }",
             "");
     assertThat(text(outcome, "not-simulated"))
         .contains("the program used its Node object from a real thread, 'mine'", "--real");
