@@ -24,6 +24,7 @@ import glomers.workbench.run.Simulation;
 import glomers.workbench.scenario.Scenario;
 import glomers.workbench.trace.Event.Kind;
 import glomers.workbench.trace.FlowProbes.ProbePoint;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -43,6 +45,11 @@ final class Replay implements NodeObserver {
   /** The overhead of one event, measured in probes. It counts towards the work limit. */
   private static final int WORK_PER_EVENT = 20;
 
+  /** How many calls of one class may be on the stack, and after how many calls they are counted. */
+  private static final int MAX_DEPTH = 1_000;
+
+  private static final int DEPTH_INTERVAL = 250;
+
   private final ProbedProgram program;
   private final ReplayObserver observer;
   private final long maxWork;
@@ -53,6 +60,7 @@ final class Replay implements NodeObserver {
   private final Map<Runnable, Integer> timerNumbers = new WeakHashMap<>(); // by task
 
   private long work;
+  private long calls;
   private int events;
   private int timers;
 
@@ -118,6 +126,25 @@ final class Replay implements NodeObserver {
 
   Condition condition(int id) {
     return program.conditions().get(id);
+  }
+
+  /**
+   * Ends a recursion before the stack is full, because a real overflow could hit the observer in
+   * the middle of its work.
+   */
+  void limitDepth(Class<?> owner) {
+    Predicate<StackWalker.StackFrame> isOfOwner = it -> it.getClassName().equals(owner.getName());
+    if (++calls % DEPTH_INTERVAL == 0
+        && StackWalker.getInstance().walk(it -> it.filter(isOfOwner).count()) > MAX_DEPTH) {
+      Error overflow = new StackOverflowError();
+      // The method that was about to begin has no line yet, so the error belongs to its caller.
+      overflow.setStackTrace(
+          Arrays.stream(overflow.getStackTrace())
+              .dropWhile(it -> !it.getClassName().equals(owner.getName()))
+              .skip(1)
+              .toArray(StackTraceElement[]::new));
+      throw overflow;
+    }
   }
 
   private void count() {

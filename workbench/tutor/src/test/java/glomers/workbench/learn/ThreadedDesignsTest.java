@@ -119,6 +119,18 @@ class ThreadedDesignsTest {
             "> 9 false: i < 3");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          POOL.submit(new Runnable() { public void run() { run(); } }); | throws StackOverflowError, which no catch block handles
+          POOL.submit(() -> { throw new AssertionError(); });           | throws AssertionError, which no catch block handles
+          """)
+  void a_trace_shows_an_error_that_a_future_swallows(String code, String words) throws Exception {
+    assertThat(explanation(climb(code).getLast())).contains("9 " + words);
+  }
+
   @Test
   void a_step_that_can_not_be_simulated_is_undecided() throws Exception {
     StepReport last = climb("THREAD(SEND; while (values != null) Thread.yield();)").getLast();
