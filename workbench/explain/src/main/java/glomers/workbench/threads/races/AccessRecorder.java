@@ -1,5 +1,6 @@
 package glomers.workbench.threads.races;
 
+import glomers.workbench.concurrent.SelfLocking;
 import glomers.workbench.instrumentation.AccessKind;
 import glomers.workbench.instrumentation.Field;
 import glomers.workbench.instrumentation.LibraryCall;
@@ -13,6 +14,7 @@ import glomers.workbench.threads.VectorClock;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
@@ -25,6 +27,9 @@ import java.util.concurrent.locks.Lock;
  * Confined to the simulation's thread.
  */
 final class AccessRecorder implements Observer {
+  /** The methods of collections that store their last argument. */
+  private static final Set<String> STORES = Set.of("add", "offer", "put", "putIfAbsent", "set");
+
   private final List<Site> sites;
   private final Runnable progress;
   private final Views views = new Views();
@@ -109,6 +114,15 @@ final class AccessRecorder implements Observer {
 
   @Override
   public void write(Object owner, Object old, int site) {
+    boolean differs =
+        valueToWrite != null
+            && (old != null
+                || ThreadSafety.of(valueToWrite) != ThreadSafety.OTHER
+                || ThreadSafety.hasMutableField(valueToWrite));
+    if (differs && threads.running() != null) {
+      state.candidates().addDifferingValue(owner, sites.get(site).field(), valueToWrite);
+    }
+    valueToWrite = null;
     AccessKind access = sites.get(site).access();
     if (access != AccessKind.INITIALIZE || sites.get(site).field().isVolatile()) {
       if (access == AccessKind.INCREMENT_AND_USE) {
@@ -116,13 +130,6 @@ final class AccessRecorder implements Observer {
       }
       accessField(owner, site, true);
     }
-    boolean differs =
-        valueToWrite != null
-            && (old != null || ThreadSafety.of(valueToWrite) != ThreadSafety.OTHER);
-    if (differs && threads.running() != null) {
-      state.candidates().addDifferingValue(owner, sites.get(site).field(), valueToWrite);
-    }
-    valueToWrite = null;
   }
 
   private void accessField(Object owner, int site, boolean writes) {
@@ -169,6 +176,9 @@ final class AccessRecorder implements Observer {
     }
     awaitedLock(effects, arguments).ifPresent(happensBefore::unlock);
     LibraryCall call = new LibraryCall(effects, arguments, views);
+    if (hasThreads) { // the call's accesses come after its wait for a lock
+      call.operands().forEach(operand -> SelfLocking.beforeUse(operand.monitor()));
+    }
     activeCalls.put(arguments, call);
     if (call.receiver() instanceof ThreadLocal<?> local && !hasThreads) {
       threads.track(local);
@@ -210,6 +220,10 @@ final class AccessRecorder implements Observer {
     views.add(call.effects(), arguments, returned);
     if (returned != null && arguments.length > 0 && !call.effects().returnsView()) {
       state.nameElement(returned, views.backingObject(arguments[0]));
+    }
+    Object last = arguments.length > 1 ? arguments[arguments.length - 1] : null;
+    if (last != null && call.receiver() != null && STORES.contains(effects.name())) {
+      state.nameElement(last, views.backingObject(call.receiver()));
     }
   }
 

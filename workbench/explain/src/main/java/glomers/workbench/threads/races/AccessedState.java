@@ -22,6 +22,7 @@ final class AccessedState {
   private final LogicalThreads threads;
   private final Views views;
   private final IdentityHashMap<Object, NamedState> names = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, NamedState> localNames = new IdentityHashMap<>();
   private final RaceCandidates candidates = new RaceCandidates();
 
   AccessedState(List<Site> sites, LogicalThreads threads, Views views) {
@@ -58,7 +59,7 @@ final class AccessedState {
 
   void accessElement(Object array, int index, int site) {
     if (index < MAX_ELEMENTS) {
-      access(array, index, names.get(array), site, sites.get(site).access().writes());
+      access(array, index, nameOf(array, site), site, sites.get(site).access().writes());
     }
   }
 
@@ -103,8 +104,17 @@ final class AccessedState {
   private void access(Object state, Object part, int site, boolean writes) {
     ThreadSafety safety = ThreadSafety.of(state);
     if (safety.needsLock() || safety == ThreadSafety.SYNCHRONIZED) {
-      access(state, part, names.get(state), site, writes);
+      access(state, part, nameOf(state, site), site, writes);
     }
+  }
+
+  /** An object that no field holds is named after the line that has first used it. */
+  private NamedState nameOf(Object state, int site) {
+    NamedState named = names.get(state);
+    return named != null
+        ? named
+        : localNames.computeIfAbsent(
+            state, _ -> NamedState.local(sites.get(site).location(), state));
   }
 
   private void access(Object owner, Object part, NamedState state, int site, boolean writes) {

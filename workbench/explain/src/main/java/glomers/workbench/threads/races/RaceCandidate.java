@@ -23,17 +23,20 @@ import java.util.stream.Stream;
  * @param write the access that writes the state; if both write, the one with the lower line number
  * @param sharings the kinds of callers that cause races on the field, such as timers
  * @param sites the locations of all racing accesses to the field
+ * @param publishes whether the write stores an object whose own fields can change
  */
 record RaceCandidate(
     NamedState state,
     RecordedAccess write,
     RecordedAccess other,
     Set<Sharing> sharings,
-    SortedSet<SourceLocation> sites) {
+    SortedSet<SourceLocation> sites,
+    boolean publishes) {
   private static final Comparator<SourceLocation> BY_LINE =
       Comparator.comparing(SourceLocation::file).thenComparing(SourceLocation::line);
 
-  static RaceCandidate of(NamedState state, RecordedAccess first, RecordedAccess second) {
+  static RaceCandidate of(
+      NamedState state, RecordedAccess first, RecordedAccess second, boolean publishes) {
     boolean isFirstTheWrite =
         first.writes() && (!second.writes() || first.location().line() <= second.location().line());
     Set<Sharing> later =
@@ -42,7 +45,12 @@ record RaceCandidate(
     sites.add(first.location());
     sites.add(second.location());
     return new RaceCandidate(
-        state, isFirstTheWrite ? first : second, isFirstTheWrite ? second : first, later, sites);
+        state,
+        isFirstTheWrite ? first : second,
+        isFirstTheWrite ? second : first,
+        later,
+        sites,
+        publishes);
   }
 
   /**
@@ -58,7 +66,8 @@ record RaceCandidate(
       all = new TreeSet<>(sites);
       all.addAll(later.sites);
     }
-    return new RaceCandidate(clearer.state, clearer.write, clearer.other, both, all);
+    return new RaceCandidate(
+        clearer.state, clearer.write, clearer.other, both, all, clearer.publishes);
   }
 
   /** Scores how clearly this pair of accesses shows the race to the user. Higher is clearer. */
@@ -83,7 +92,7 @@ record RaceCandidate(
                 : "%s (%s)"
                     .formatted(describeMethod(other.site()), shortLocation(other.location())),
             verb,
-            differentLocksNote() + otherAccessesNote());
+            differentLocksNote() + publicationNote() + otherAccessesNote());
   }
 
   /** Returns where the two threads take their locks; empty unless these locks differ. */
@@ -103,6 +112,12 @@ record RaceCandidate(
       case 1 -> ". Each thread takes a different lock at " + at.get(0);
       default -> ". The threads take different locks, at " + String.join(" and ", at);
     };
+  }
+
+  private String publicationNote() {
+    return publishes
+        ? ". Unless the field is `volatile`, a thread that reads it without a lock may see the new object before that object's own fields are set"
+        : "";
   }
 
   private List<SourceLocation> accesses() {

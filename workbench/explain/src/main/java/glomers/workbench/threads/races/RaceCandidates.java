@@ -2,6 +2,7 @@ package glomers.workbench.threads.races;
 
 import glomers.workbench.instrumentation.Field;
 import glomers.workbench.instrumentation.IdentityTable;
+import glomers.workbench.instrumentation.ThreadSafety;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -20,8 +21,8 @@ final class RaceCandidates {
   }
 
   /**
-   * Records that a write to a field replaced a non-null reference or stored a mutable JDK object.
-   * Such a write is not harmless lazy initialisation, so it can cause a race.
+   * Records that a write to a field replaced a non-null reference or stored a mutable object. Such
+   * a write is not harmless lazy initialisation, so it can cause a race.
    */
   void addDifferingValue(Object owner, Field field, Object value) {
     differingValues.get(owner, field.name()).add(value);
@@ -31,8 +32,7 @@ final class RaceCandidates {
    * Records an access, and checks whether it races with earlier accesses by other threads.
    *
    * @param part the field name, index, key or {@link CollectionPart} accessed in {@code owner}
-   * @param state the state's name in a race report. Null if {@code owner} was not reached through a
-   *     field, in which case no race is reported
+   * @param state the state's name in a race report
    */
   void add(Object owner, Object part, NamedState state, RecordedAccess access) {
     boolean isField = access.site().field() != null;
@@ -47,9 +47,14 @@ final class RaceCandidates {
           (isField && bothWrite)
               || isLazyInitialization
               || (part == CollectionPart.ALL_VALUES && bothWrite);
-      if (state != null && !harmless) {
+      if (!harmless) {
+        boolean publishes =
+            isField
+                && differingValues.get(owner, part).stream()
+                    .limit(1)
+                    .anyMatch(ThreadSafety::hasMutableField);
         candidates.merge(
-            state.field(), RaceCandidate.of(state, other, access), RaceCandidate::merge);
+            state.field(), RaceCandidate.of(state, other, access, publishes), RaceCandidate::merge);
       }
     }
   }

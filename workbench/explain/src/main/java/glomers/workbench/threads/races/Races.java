@@ -35,12 +35,19 @@ public final class Races {
                 new RecordedRun(
                     use.declaredFor(program.nodes()::isolated), program.args(), recorder, guard);
             Optional<String> problem = run.run();
-            return new Report(races(recorder, program.source()), problem, run.thrown, false);
+            return new Report(
+                races(recorder, program.source()), problem, run.limit(), run.thrown, false);
           } finally {
             Probe.setObserver(Observer.NONE);
           }
         },
-        overrun -> new Report(List.of(), Optional.of(overrun.message()), Optional.empty(), true));
+        overrun ->
+            new Report(
+                List.of(),
+                Optional.of(overrun.message()),
+                Optional.empty(),
+                Optional.empty(),
+                true));
   }
 
   private static List<Race> races(AccessRecorder recorder, SourceLines source) {
@@ -55,12 +62,17 @@ public final class Races {
    * @param races the races in the order in which they were found, at most one per field
    * @param problem why the run may have missed races: the program threw an exception or could not
    *     finish
+   * @param limit says that a limit has ended the run early, through no fault of the program
    * @param thrown the first exception and its input, unless a silent service may have caused it
    * @param isOverrun whether the run was abandoned because the program's code did not return in
    *     time
    */
   public record Report(
-      List<Race> races, Optional<String> problem, Optional<Located> thrown, boolean isOverrun) {
+      List<Race> races,
+      Optional<String> problem,
+      Optional<String> limit,
+      Optional<Located> thrown,
+      boolean isOverrun) {
     public Report {
       races = List.copyOf(races);
     }

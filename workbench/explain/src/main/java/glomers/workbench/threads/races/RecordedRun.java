@@ -93,6 +93,16 @@ final class RecordedRun implements SmallCluster.Surroundings {
     return problem;
   }
 
+  /** Says which limit has ended the run early, if one has. */
+  Optional<String> limit() {
+    String stopped = "the check for data races stopped early, after the program had %s";
+    if (recorder.threads().count() > MAX_THREADS) {
+      return Optional.of(stopped.formatted("used " + MAX_THREADS + " threads"));
+    }
+    return Optional.of(stopped.formatted("run " + MAX_TASKS + " handlers and timer tasks"))
+        .filter(_ -> cluster.tasksRun() >= MAX_TASKS);
+  }
+
   private void scheduleRequest(String client, int number) {
     String node = cluster.ids().get(Integer.parseInt(client.substring(1)) % NODES);
     Body body =
@@ -178,6 +188,7 @@ final class RecordedRun implements SmallCluster.Surroundings {
       logical.put(thread, own);
     }
     if (recorder.threads().count() > MAX_THREADS) {
+      guard.endCall();
       loop.stop();
     }
   }
@@ -203,6 +214,12 @@ final class RecordedRun implements SmallCluster.Surroundings {
               turn.run();
               recorder.endTurn();
             });
+  }
+
+  /** A thread that took one task after the other would order them, and so hide their races. */
+  @Override
+  public boolean allowsSpareThreads() {
+    return false;
   }
 
   @Override

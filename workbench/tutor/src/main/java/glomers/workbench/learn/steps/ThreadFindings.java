@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ThreadFindings {
   private static final String OMITTED =
       "the search for thread interleavings is left out, because the program starts threads or"
-          + " sleeps. The check for data races covers all threads";
+          + " sleeps";
 
   private final RewrittenProgram program;
   private final RewrittenProgram original; // not rewritten
@@ -57,7 +57,7 @@ public final class ThreadFindings {
     problem = problem.or(all::problem);
     List<Race> real =
         all.races().stream().filter(it -> !it.keepsLock() || !findsHang(it.sharing())).toList();
-    return new Races.Report(real, all.problem(), all.thrown(), all.isOverrun());
+    return new Races.Report(real, all.problem(), all.limit(), all.thrown(), all.isOverrun());
   }
 
   private boolean findsHang(Sharing sharing) {
@@ -132,9 +132,15 @@ public final class ThreadFindings {
     return problem.map("the concurrency checks are incomplete because "::concat);
   }
 
-  /** Says that the search for interleavings was left out, if a check has asked for it. */
+  /** Says what the checks that were asked for have left out, if anything. */
   public Optional<String> omission() {
-    return Optional.of(OMITTED).filter(_ -> isSearchWanted && !Interleavings.canRun(program));
+    Optional<String> limit = races.isDone() ? races.join().limit() : Optional.empty();
+    if (!isSearchWanted || Interleavings.canRun(program)) {
+      return limit.filter(_ -> isSearchWanted);
+    }
+    return Optional.of(
+        OMITTED
+            + limit.map(", and "::concat).orElse(". The check for data races covers all threads"));
   }
 
   private Interleavings.Report awaitSearch(Sharing sharing) {
