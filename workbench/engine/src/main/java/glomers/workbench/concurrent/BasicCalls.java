@@ -1,5 +1,6 @@
 package glomers.workbench.concurrent;
 
+import java.lang.Thread.UncaughtExceptionHandler;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -98,6 +99,18 @@ public final class BasicCalls {
     thread.setPriority(priority);
     if (isVirtual(thread)) {
       thread.setPriority(Thread.NORM_PRIORITY);
+    }
+  }
+
+  /** A plain group would pass the exception on to the handler of the workbench. */
+  public static void uncaughtException(
+      UncaughtExceptionHandler handler, Thread thread, Throwable thrown) {
+    UncaughtExceptionHandler used =
+        handler.getClass() == ThreadGroup.class ? NodeThreads.current().defaultHandler : handler;
+    if (used == null) {
+      thrown.printStackTrace(System.err);
+    } else {
+      used.uncaughtException(thread, thrown);
     }
   }
 

@@ -23,17 +23,39 @@ public final class ForkJoinCalls {
 
   @Static(ForkJoinPool.class)
   public static ForkJoinPool commonPool() {
-    return new ProgramForkJoinPool(1, NodeThreads.current().commonPool);
+    NodeThreads node = NodeThreads.current();
+    if (node.shownPool == null) {
+      node.shownPool = new ProgramForkJoinPool(getCommonPoolParallelism(), node.commonPool);
+    }
+    return node.shownPool;
+  }
+
+  @Static(ForkJoinPool.class)
+  public static int getCommonPoolParallelism() {
+    return JvmCalls.PROCESSORS - 1;
+  }
+
+  private static StealingPool poolOf(SimulatedThread thread) {
+    return thread.executor instanceof StealingPool own ? own : thread.node.commonPool;
   }
 
   public static ForkJoinTask<?> fork(ForkJoinTask<?> task) {
     NodeThreads node = NodeThreads.current();
-    StealingPool pool = node.running().executor instanceof StealingPool own ? own : node.commonPool;
-    pool.add(() -> {
-      task.quietlyInvoke();
-      node.observer.releases(task);
-    });
+    poolOf(node.running())
+        .add(
+            task,
+            () -> {
+              task.quietlyInvoke();
+              node.observer.releases(task);
+            });
     return task;
+  }
+
+  /** As in the JDK, the thread runs a forked task itself unless another has begun it. */
+  public static Object join(ForkJoinTask<?> task) {
+    boolean isLeft =
+        NodeThreads.runningThread().filter(it -> poolOf(it).withdraw(task)).isPresent();
+    return isLeft ? task.invoke() : task.join();
   }
 
   @Static(ForkJoinTask.class)
@@ -45,7 +67,7 @@ public final class ForkJoinCalls {
   public static Collection<?> invokeAll(Collection<? extends ForkJoinTask<?>> tasks) {
     tasks.forEach(ForkJoinCalls::fork);
     for (ForkJoinTask<?> task : tasks) {
-      task.join();
+      join(task);
       NodeThreads.current().observer.acquires(task);
     }
     return tasks;

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -49,10 +50,12 @@ public final class NodeThreads {
   final ProgramGuard guard;
   final ThreadObserver observer;
   final Monitors monitors = new Monitors(this);
-  final StealingPool commonPool = new StealingPool(this, "ForkJoinPool.commonPool", 1);
+  final StealingPool commonPool =
+      new StealingPool(this, "ForkJoinPool.commonPool", ForkJoinCalls.getCommonPoolParallelism());
   final RandomGenerator choices;
   final RandomGenerator random;
   Thread.UncaughtExceptionHandler defaultHandler; // null unless the program sets it
+  ForkJoinPool shownPool; // the common pool as the program sees it; null until it asks
   long lastNanoTime = -1;
   final Set<Thread> shutdownHooks = Collections.newSetFromMap(new IdentityHashMap<>());
   // The threads that wait for a state of the JDK, which does not wake them.
@@ -225,7 +228,7 @@ public final class NodeThreads {
   }
 
   /** Returns the lineage of a thread that the running code starts, and halts an endless chain. */
-  Lineage newLineage() {
+  private Lineage newLineage() {
     boolean hasParent = running != null && running.isOfProgram();
     Lineage lineage = hasParent ? running.lineage.child(host.nanoTime()) : new Lineage();
     if (lineage.length() > MAX_THREADS) {

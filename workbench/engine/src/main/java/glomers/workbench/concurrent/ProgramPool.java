@@ -62,14 +62,16 @@ public class ProgramPool extends ThreadPoolExecutor {
 
   /** Returns the queue that the superclass uses, whose {@code poll} has a simulated timeout. */
   private static BlockingQueue<Runnable> inVirtualTime(BlockingQueue<Runnable> queue, int max) {
+    ThreadObserver observer = NodeThreads.current().observer;
     return Workers.queue((_, method, arguments) -> {
-      if (method.getName().equals("poll") && arguments != null) {
-        return awaitTask(queue, (long) arguments[0], max);
-      }
       try {
-        return method.invoke(queue, arguments);
+        return method.getName().equals("poll") && arguments != null
+            ? awaitTask(queue, (long) arguments[0], max)
+            : method.invoke(queue, arguments);
       } catch (InvocationTargetException e) {
         throw e.getCause();
+      } finally {
+        observer.acquires(queue); // the program may have put a task into the queue itself
       }
     });
   }

@@ -34,6 +34,7 @@ public class ProgramScheduler extends ScheduledThreadPoolExecutor {
   private int size;
   private long count; // of the tasks so far
   private boolean isShutdown;
+  private boolean isStopped;
 
   public ProgramScheduler(int size) {
     this(size, new AbortPolicy());
@@ -116,8 +117,24 @@ public class ProgramScheduler extends ScheduledThreadPoolExecutor {
   public void shutdown() {
     isShutdown = true;
     cancelled.clear();
-    List.copyOf(coming).stream().filter(Task::isUnwanted).forEach(it -> it.cancel(false));
+    dropUnwanted();
     endIfDone();
+  }
+
+  @Override
+  public void setExecuteExistingDelayedTasksAfterShutdownPolicy(boolean runs) {
+    super.setExecuteExistingDelayedTasksAfterShutdownPolicy(runs);
+    dropUnwanted();
+  }
+
+  @Override
+  public void setContinueExistingPeriodicTasksAfterShutdownPolicy(boolean runs) {
+    super.setContinueExistingPeriodicTasksAfterShutdownPolicy(runs);
+    dropUnwanted();
+  }
+
+  private void dropUnwanted() {
+    List.copyOf(coming).stream().filter(Task::isUnwanted).forEach(it -> it.cancel(false));
   }
 
   private void endIfDone() {
@@ -129,6 +146,7 @@ public class ProgramScheduler extends ScheduledThreadPoolExecutor {
   @Override
   public List<Runnable> shutdownNow() {
     isShutdown = true;
+    isStopped = true;
     List<Runnable> dropped = new ArrayList<>(super.shutdownNow());
     dropped.addAll(delayed());
     List.copyOf(coming).forEach(Task::withdraw);
@@ -306,7 +324,9 @@ public class ProgramScheduler extends ScheduledThreadPoolExecutor {
 
     @Override
     public void run() {
-      if (period == 0) {
+      if (isStopped) {
+        cancel(false);
+      } else if (period == 0) {
         super.run();
       } else if (isUnwanted() || !runAndReset() || isUnwanted() || !coming.contains(this)) {
         cancel(false);

@@ -15,6 +15,7 @@ import java.util.NavigableSet;
 import java.util.Properties;
 import java.util.Stack;
 import java.util.Vector;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -37,14 +38,20 @@ public final class SelfLocking {
 
   /** Whether the call's receiver or one of its arguments may lock itself. */
   static boolean concerns(JdkCall call) {
-    return mayLockReceiver(call) || call.parameters().stream().anyMatch(SelfLocking::mayLock);
+    return mayLockReceiver(call)
+        || IntStream.range(0, call.parameters().size()).anyMatch(i -> mayLockArgument(call, i));
   }
 
   private static boolean mayLockReceiver(JdkCall call) {
     return !call.isStatic() && !call.isConstructor() && mayLock(call.owner().getName());
   }
 
-  /** A method that takes any object only stores it, as a rule. */
+  /** A method that takes any object only stores it, as a rule, unless it makes a text of it. */
+  private static boolean mayLockArgument(JdkCall call, int index) {
+    return mayLock(call.parameters().get(index))
+        || call.signature().matches("(valueOf|append)\\(Object\\)");
+  }
+
   private static boolean mayLock(String name) {
     Class<?> type = JdkCall.classNamed(name);
     return type != Object.class && TYPES.stream().anyMatch(type::isAssignableFrom);
@@ -63,7 +70,7 @@ public final class SelfLocking {
     }
     for (int i = 0; i < slots.length; i++) {
       code.loadLocal(kinds.get(i), slots[i]);
-      if (mayLock(call.parameters().get(i))) {
+      if (mayLockArgument(call, i)) {
         call(code, "beforeUse");
       }
     }

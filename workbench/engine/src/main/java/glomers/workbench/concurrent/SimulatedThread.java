@@ -37,7 +37,7 @@ public final class SimulatedThread implements ProgramGuard.Carried {
   boolean hasTimedOut; // whether an alarm has interrupted its wait
   boolean isTimed; // whether an alarm will end its wait
   int yields; // since it last waited
-  Lineage lineage; // null until it is started, or queued in a pool
+  Lineage lineage; // null until it is started
 
   // The JDK's task that continues the thread; null while the thread waits. Guarded by this.
   private Runnable continuation;

@@ -1,18 +1,21 @@
 package glomers.workbench.concurrent;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs tasks as a {@link ForkJoinPool} does: a task that waits for a future or a condition makes
@@ -22,7 +25,7 @@ final class StealingPool extends AbstractExecutorService {
   private final NodeThreads node;
   private final String name;
   private final int size;
-  private final Deque<SimulatedThread> tasks = new ArrayDeque<>();
+  private final SequencedMap<Object, Runnable> tasks = new LinkedHashMap<>(); // by a key each
   private final Set<SimulatedThread> alive = new LinkedHashSet<>();
   private final Set<SimulatedThread> working = new LinkedHashSet<>(); // those that made no room
   int mostThreads; // the JDK keeps the threads that it has started
@@ -40,20 +43,29 @@ final class StealingPool extends AbstractExecutorService {
     if (isShutdown) {
       throw new RejectedExecutionException();
     }
-    add(Objects.requireNonNull(task));
+    add(new Object(), Objects.requireNonNull(task));
   }
 
   /** Accepts a task even after a shutdown, because the running tasks may still fork. */
-  void add(Runnable task) {
-    SimulatedThread thread =
-        new ProgramThread(ProgramThread.MAIN, node.handOver(task), "").simulated;
-    thread.lineage = node.newLineage();
-    tasks.add(thread);
+  void add(Object key, Runnable task) {
+    tasks.put(key, node.handOver(task));
     if (working.size() < size) {
       startNext();
     } else if (working.stream().allMatch(it -> it.thread.getState() == Thread.State.WAITING)) {
       node.observer.queues();
     }
+  }
+
+  /** Takes a task back. Returns false if it has begun. */
+  boolean withdraw(Object key) {
+    return tasks.remove(key) != null;
+  }
+
+  /** Waiting for such a future makes room. */
+  @Override
+  @SuppressWarnings("unchecked") // the JDK's own pool has the same cast
+  protected <T> RunnableFuture<T> newTaskFor(Callable<T> task) {
+    return (RunnableFuture<T>) ForkJoinTask.adaptInterruptible(task);
   }
 
   void afterTurn(SimulatedThread thread) {
@@ -74,8 +86,10 @@ final class StealingPool extends AbstractExecutorService {
 
   private void startNext() {
     if (!tasks.isEmpty()) {
-      SimulatedThread worker = tasks.poll();
-      worker.face.setName(name + "-worker-" + (working.size() + 1));
+      Runnable task = tasks.pollFirstEntry().getValue();
+      String full = name + "-worker-" + (working.size() + 1);
+      SimulatedThread worker = new ProgramThread(ProgramThread.MAIN, task, full).simulated;
+      worker.lineage = new Lineage(); // the program has passed a task, and started no thread
       worker.face.setDaemon(true);
       worker.executor = this;
       alive.add(worker);
@@ -114,6 +128,7 @@ final class StealingPool extends AbstractExecutorService {
 
   @Override
   public boolean awaitTermination(long time, TimeUnit unit) throws InterruptedException {
-    return WaitCalls.until(unit.toNanos(time), this, alive::isEmpty) && isShutdown;
+    BooleanSupplier isOver = this == node.commonPool ? alive::isEmpty : this::isTerminated;
+    return WaitCalls.until(unit.toNanos(time), this, isOver) && isShutdown;
   }
 }

@@ -140,7 +140,7 @@ public final class ThreadCalls {
 
   /** Returns the executor of a future's {@code Async} methods. */
   public static Executor defaultExecutor(CompletableFuture<?> future) {
-    return asyncPool();
+    return ForkJoinCalls.commonPool();
   }
 
   /** Supplies the executor that a call leaves out. */

@@ -210,11 +210,6 @@ public final class WaitCalls {
     within(orForever(checked(millis, nanos)), object, () -> BasicCalls.wait(object));
   }
 
-  public static void timedWait(TimeUnit unit, Object object, long time)
-      throws InterruptedException {
-    within(unit.toNanos(time), object, () -> BasicCalls.wait(object));
-  }
-
   private static long orForever(Duration time) {
     return time.isZero() ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.convert(time);
   }
@@ -229,12 +224,7 @@ public final class WaitCalls {
   }
 
   public static void join(Thread thread, long millis, int nanos) throws InterruptedException {
-    timedJoin(TimeUnit.NANOSECONDS, thread, orForever(checked(millis, nanos)));
-  }
-
-  public static void timedJoin(TimeUnit unit, Thread thread, long time)
-      throws InterruptedException {
-    within(unit.toNanos(time), thread, () -> join(thread));
+    within(orForever(checked(millis, nanos)), thread, () -> join(thread));
   }
 
   public static boolean join(Thread thread, Duration time) throws InterruptedException {

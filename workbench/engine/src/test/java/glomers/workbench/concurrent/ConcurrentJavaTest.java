@@ -56,6 +56,7 @@ class ConcurrentJavaTest {
           var q = new DelayQueue<Due>(); q.add(new Due(System.nanoTime() + 50_500_000)); say(q.poll(10, MILLISECONDS)); q.take(); say("due"); | 10 null, 50 due
           var t = new Thread(() -> { throw new java.lang.Error("boom"); }); t.setUncaughtExceptionHandler((_, e) -> say(e.getMessage())); t.start(); | 0 boom
           long millis = System.currentTimeMillis(); var then = Instant.now(); Thread.sleep(250); say(new Date().getTime() - millis + " " + Duration.between(then, Clock.systemUTC().instant()) + " " + LocalTime.now()); | 250 250 PT0.25S 00:00:00.250
+          var t = Thread.currentThread(); Thread.setDefaultUncaughtExceptionHandler((_, e) -> say(e.getMessage())); t.getUncaughtExceptionHandler().uncaughtException(t, new Exception("boom")); | 0 boom
           say(Runtime.getRuntime().availableProcessors() + " " + ZoneId.systemDefault()); | 0 2 Z
           say(System.nanoTime() < System.nanoTime()); say(new Random(42).nextInt() + " " + UUID.randomUUID().version()); | 0 true, 0 -1170105035 4
           """)

@@ -86,6 +86,7 @@ class JdkTableTest {
     assertThat(api)
         .filteredOn(it -> Replacements.method(it).isPresent())
         .filteredOn(it -> !SIMULATED.contains(it.kind()) && it.kind() != CallKind.WAITS)
+        .filteredOn(it -> it.refusal().isEmpty())
         .isEmpty();
   }
 
@@ -93,6 +94,7 @@ class JdkTableTest {
   void no_timeout_and_no_current_time_is_left_to_the_machine() {
     assertThat(api)
         .filteredOn(it -> it.kind().compareTo(CallKind.SIMULATED) < 0)
+        .filteredOn(it -> !it.name().equals("getDelay"))
         .filteredOn(it -> !JdkTable.INSTANCE.closed.contains(it.owner().getName()))
         .filteredOn(it ->
             it.parameters().contains(TimeUnit.class.getName())

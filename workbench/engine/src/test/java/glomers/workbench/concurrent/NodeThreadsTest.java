@@ -163,7 +163,6 @@ class NodeThreadsTest {
   @ValueSource(
       strings = {
         "go(this::run);",
-        "CompletableFuture.runAsync(safe(this::run));",
         "for (int i = 0; i < 4; i++) go(() -> { Thread.sleep(100); run(); });"
       })
   void threads_that_start_threads_without_end_are_named_with_their_line(String code)

@@ -60,6 +60,8 @@ final class Replay implements NodeObserver {
   private final Map<Runnable, Integer> timerNumbers = new WeakHashMap<>(); // by task
 
   private long work;
+  boolean limitsDepth = true;
+  boolean hasLimitedDepth;
   private long calls;
   private int events;
   private int timers;
@@ -134,8 +136,10 @@ final class Replay implements NodeObserver {
    */
   void limitDepth(Class<?> owner) {
     Predicate<StackWalker.StackFrame> isOfOwner = it -> it.getClassName().equals(owner.getName());
-    if (++calls % DEPTH_INTERVAL == 0
+    if (limitsDepth
+        && ++calls % DEPTH_INTERVAL == 0
         && StackWalker.getInstance().walk(it -> it.filter(isOfOwner).count()) > MAX_DEPTH) {
+      hasLimitedDepth = true;
       Error overflow = new StackOverflowError();
       // The method that was about to begin has no line yet, so the error belongs to its caller.
       overflow.setStackTrace(

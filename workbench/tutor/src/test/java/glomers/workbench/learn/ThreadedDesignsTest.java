@@ -132,6 +132,16 @@ class ThreadedDesignsTest {
   }
 
   @Test
+  void a_deep_recursion_that_ends_is_no_overflow() throws Exception {
+    String deep =
+        "POOL.submit(new Runnable() { int left = 1500; public void run() { if (left-- > 0) run(); } });";
+
+    assertThat(explanation(climb(deep).getLast()))
+        .contains("Inside the program")
+        .doesNotContain("StackOverflow");
+  }
+
+  @Test
   void a_step_that_can_not_be_simulated_is_undecided() throws Exception {
     StepReport last = climb("THREAD(SEND; while (values != null) Thread.yield();)").getLast();
 

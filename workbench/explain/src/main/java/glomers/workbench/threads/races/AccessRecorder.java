@@ -152,7 +152,7 @@ final class AccessRecorder implements Observer {
 
   @Override
   public void name(Object value, int site) {
-    valueToWrite = value;
+    valueToWrite = sites.get(site).field().isFinal() ? null : value; // a final one has no write
     state.name(value, sites.get(site).field());
   }
 

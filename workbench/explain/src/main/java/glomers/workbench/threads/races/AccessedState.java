@@ -7,6 +7,7 @@ import glomers.workbench.instrumentation.MethodEffects;
 import glomers.workbench.instrumentation.Site;
 import glomers.workbench.instrumentation.ThreadSafety;
 import glomers.workbench.instrumentation.Views;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 
@@ -64,25 +65,33 @@ final class AccessedState {
   }
 
   /**
-   * Records a call's access to an operand. Replacing the value of an existing map key counts as a
-   * write to that value, not to the map's structure.
+   * Records a call's access to an operand. Replacing the value at an existing key or index counts
+   * as a write to that value, not to the collection's structure.
    */
   void accessOperand(LibraryCall call, LibraryCall.Operand operand, int site) {
     Object state = operand.state();
     boolean writes = operand.use() == LibraryCall.Use.WRITE;
-    if (operand.isReceiver() && call.usesExistingKey()) {
+    String method = call.effects().name();
+    boolean isList = state instanceof ArrayList;
+    boolean usesIndex = isList && call.receiver() == state && method.matches("get|set");
+    if (operand.isReceiver() && (usesIndex || call.usesExistingKey())) {
       boolean replaces =
-          call.effects().onExistingKey() == MethodEffects.ExistingKeyEffect.REPLACES_VALUE;
+          usesIndex
+              ? writes
+              : call.effects().onExistingKey() == MethodEffects.ExistingKeyEffect.REPLACES_VALUE;
       access(state, CollectionPart.WHOLE, site, false);
       access(state, call.arguments()[1], site, replaces);
       if (replaces) {
         access(state, CollectionPart.ALL_VALUES, site, true);
       }
     } else if (operand.use() == LibraryCall.Use.READ || writes) {
-      boolean iterates = !operand.isReceiver() || call.effects().iterates();
+      boolean iterates =
+          !operand.isReceiver()
+              || call.effects().iterates()
+              || (isList && !method.matches("size|isEmpty"));
       access(state, operand.elements(), writes, iterates, site);
     }
-    if (call.usesPositions(operand)) {
+    if (!usesIndex && call.usesPositions(operand)) {
       access(state, CollectionPart.POSITIONS, site, writes);
     }
   }

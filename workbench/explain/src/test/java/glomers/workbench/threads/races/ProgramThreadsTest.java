@@ -34,6 +34,8 @@ class ProgramThreadsTest {
         "var task = new FutureTask<>(this::use, 1); new Thread(task).start(); Thread.sleep(1); task.get(); use();",
         "var p = Executors.newScheduledThreadPool(3); p.execute(() -> {}); Thread.sleep(1); use(); p.scheduleAtFixedRate(this::use, 1, 900, MILLISECONDS);",
         "use(); CompletableFuture.runAsync(this::use, CompletableFuture.delayedExecutor(1, SECONDS)).thenRunAsync(this::use);",
+        "var own = new ArrayList<>(List.of(0, 0)); go(() -> own.set(0, 1)); own.set(1, own.get(1));",
+        "var p = (ThreadPoolExecutor) Executors.newFixedThreadPool(1); p.prestartCoreThread(); Thread.sleep(1); use(); p.getQueue().put(this::use);",
         "var own = new ArrayList<>(); own.add(1); go(() -> own.add(2)).join(); own.add(3);",
         "var all = Collections.synchronizedList(list); go(() -> { Thread.sleep(1); all.add(2); }); all.add(1); synchronized (all) { for (int i : all) Thread.sleep(5); }",
         "go(() -> { if (frozen == null) frozen = new Frozen(1); }); if (frozen == null) frozen = new Frozen(1);",
@@ -54,6 +56,8 @@ class ProgramThreadsTest {
   @ValueSource(
       strings = {
         "go(this::use); use();",
+        "use(); go(() -> list.set(0, 2)); list.get(0);",
+        "use(); go(() -> list.set(0, 2)); list.contains(2);",
         "go(this::use); Thread.sleep(100); use();",
         "go(() -> { Thread.sleep(5); use(); }); Thread.sleep(1); use(); Thread.sleep(1);",
         "var p = Executors.newVirtualThreadPerTaskExecutor(); p.execute(this::use); Thread.sleep(1); p.execute(this::use);",
