@@ -22,7 +22,7 @@ public final class AttemptCalls {
       throws InterruptedException {
     return isReal()
         ? queue.poll(time, unit)
-        : WaitCalls.orNull(unit.toNanos(time), queue, queue::take);
+        : Timeouts.orNull(unit.toNanos(time), queue, queue::take);
   }
 
   public static Object pollFirst(BlockingDeque<?> queue, long time, TimeUnit unit)
@@ -34,7 +34,7 @@ public final class AttemptCalls {
       throws InterruptedException {
     return isReal()
         ? queue.pollLast(time, unit)
-        : WaitCalls.orNull(unit.toNanos(time), queue, queue::takeLast);
+        : Timeouts.orNull(unit.toNanos(time), queue, queue::takeLast);
   }
 
   public static boolean offerFirst(
@@ -42,7 +42,7 @@ public final class AttemptCalls {
       throws InterruptedException {
     return isReal()
         ? queue.offerFirst(item, time, unit)
-        : WaitCalls.within(unit.toNanos(time), queue, () -> queue.putFirst(item));
+        : Timeouts.within(unit.toNanos(time), queue, () -> queue.putFirst(item));
   }
 
   public static boolean offerLast(
@@ -56,20 +56,20 @@ public final class AttemptCalls {
       throws InterruptedException {
     return isReal()
         ? queue.tryTransfer(item, time, unit)
-        : WaitCalls.within(unit.toNanos(time), queue, () -> queue.transfer(item));
+        : Timeouts.within(unit.toNanos(time), queue, () -> queue.transfer(item));
   }
 
   public static boolean offer(BlockingQueue<Object> queue, Object item, long time, TimeUnit unit)
       throws InterruptedException {
     return isReal()
         ? queue.offer(item, time, unit)
-        : WaitCalls.within(unit.toNanos(time), queue, () -> queue.put(item));
+        : Timeouts.within(unit.toNanos(time), queue, () -> queue.put(item));
   }
 
   public static boolean tryLock(Lock lock, long time, TimeUnit unit) throws InterruptedException {
     return isReal()
         ? lock.tryLock(time, unit)
-        : WaitCalls.within(unit.toNanos(time), lock, lock::lockInterruptibly);
+        : Timeouts.within(unit.toNanos(time), lock, lock::lockInterruptibly);
   }
 
   public static boolean tryAcquire(Semaphore permits, long time, TimeUnit unit)
@@ -81,6 +81,6 @@ public final class AttemptCalls {
       throws InterruptedException {
     return isReal()
         ? permits.tryAcquire(count, time, unit)
-        : WaitCalls.within(unit.toNanos(time), permits, () -> permits.acquire(count));
+        : Timeouts.within(unit.toNanos(time), permits, () -> permits.acquire(count));
   }
 }

@@ -65,7 +65,9 @@ public final class ForkJoinCalls {
 
   @Static(ForkJoinTask.class)
   public static Collection<?> invokeAll(Collection<? extends ForkJoinTask<?>> tasks) {
-    tasks.forEach(ForkJoinCalls::fork);
+    for (ForkJoinTask<?> task : tasks) {
+      var _ = fork(task);
+    }
     for (ForkJoinTask<?> task : tasks) {
       join(task);
       NodeThreads.current().observer.acquires(task);

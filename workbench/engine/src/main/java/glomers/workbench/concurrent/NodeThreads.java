@@ -265,7 +265,7 @@ public final class NodeThreads {
 
   /** Returns the living threads of a group that the program has made. */
   List<ProgramThread> threadsOf(ThreadGroup group) {
-    if (group == ProgramThread.MAIN) {
+    if (group.equals(ProgramThread.MAIN)) {
       throw running.unsupported("uses the threads of the main group");
     }
     return alive.stream()

@@ -31,13 +31,13 @@ public class ProgramDelayQueue<E extends Delayed> extends DelayQueue<E> {
 
   @Override
   public E take() throws InterruptedException {
-    WaitCalls.throwIfInterrupted(null);
+    Timeouts.throwIfInterrupted(null);
     E due;
     while ((due = poll()) == null) {
       long nanos = isEmpty() ? Long.MAX_VALUE : peek().getDelay(TimeUnit.NANOSECONDS);
       Environment.Timer alarm =
           NodeThreads.current()
-              .after(Math.max(nanos, WaitCalls.MIN_NANOS), Alarm.Kind.SLEEP, this::wakeTakers);
+              .after(Math.max(nanos, Timeouts.MIN_NANOS), Alarm.Kind.SLEEP, this::wakeTakers);
       try {
         changed.await();
       } finally {

@@ -78,13 +78,12 @@ public class ProgramPool extends ThreadPoolExecutor {
 
   private static Runnable awaitTask(BlockingQueue<Runnable> queue, long nanos, int max)
       throws InterruptedException {
+    if (!NodeThreads.current().observer.allowsSpareThreads()) {
+      return max == 1 ? queue.take() : queue.poll(); // the only thread stays, and orders its tasks
+    }
     Runnable[] task = {queue.poll()};
-    if (task[0] == null && max == 1 && !NodeThreads.current().observer.allowsSpareThreads()) {
-      return queue.take(); // the only thread stays, so that its tasks remain ordered
-    } else if (task[0] == null
-        && nanos > 0
-        && NodeThreads.current().observer.allowsSpareThreads()) {
-      WaitCalls.within(nanos, Alarm.Kind.IDLE, queue, () -> task[0] = queue.take());
+    if (task[0] == null && nanos > 0) {
+      Timeouts.within(nanos, Alarm.Kind.IDLE, queue, () -> task[0] = queue.take());
     }
     return task[0];
   }
@@ -111,7 +110,7 @@ public class ProgramPool extends ThreadPoolExecutor {
 
   @Override
   public boolean awaitTermination(long time, TimeUnit unit) throws InterruptedException {
-    return WaitCalls.until(unit.toNanos(time), this, super::isTerminated);
+    return Timeouts.until(unit.toNanos(time), this, super::isTerminated);
   }
 
   @Override

@@ -244,7 +244,7 @@ public class ProgramScheduler extends ScheduledThreadPoolExecutor {
 
   @Override
   public boolean awaitTermination(long time, TimeUnit unit) throws InterruptedException {
-    return WaitCalls.until(unit.toNanos(time), this, super::isTerminated);
+    return Timeouts.until(unit.toNanos(time), this, super::isTerminated);
   }
 
   @Override

@@ -109,6 +109,7 @@ public final class SelfLocking {
   /**
    * A view takes the monitor of its map or list, which only a callback of the view can find out.
    */
+  @SuppressWarnings("ReferenceEquality") // a monitor belongs to one object
   private static boolean takes(Object object, Object monitor) {
     boolean[] takes = {object == monitor};
     if (!takes[0] && isWrapper(object) && locksItself(monitor)) {

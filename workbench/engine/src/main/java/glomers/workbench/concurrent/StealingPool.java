@@ -129,6 +129,6 @@ final class StealingPool extends AbstractExecutorService {
   @Override
   public boolean awaitTermination(long time, TimeUnit unit) throws InterruptedException {
     BooleanSupplier isOver = this == node.commonPool ? alive::isEmpty : this::isTerminated;
-    return WaitCalls.until(unit.toNanos(time), this, isOver) && isShutdown;
+    return Timeouts.until(unit.toNanos(time), this, isOver) && isShutdown;
   }
 }

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Replaces the calls that create threads and executors, or make futures use them. */
+@SuppressWarnings("ThreadPriorityCheck") // a program can read the priority, which decides nothing
 public final class ThreadCalls {
   private ThreadCalls() {}
 
@@ -125,7 +126,7 @@ public final class ThreadCalls {
     List<Future<Object>> futures = new ArrayList<>();
     try {
       tasks.forEach(task -> futures.add(pool.submit(task)));
-      WaitCalls.until(unit.toNanos(time), pool, () -> futures.stream().allMatch(Future::isDone));
+      Timeouts.until(unit.toNanos(time), pool, () -> futures.stream().allMatch(Future::isDone));
       return futures;
     } finally {
       futures.forEach(future -> future.cancel(true));
@@ -135,7 +136,7 @@ public final class ThreadCalls {
   public static Object invokeAny(
       ExecutorService pool, Collection<Callable<Object>> tasks, long time, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
-    return WaitCalls.orThrow(unit.toNanos(time), pool, () -> pool.invokeAny(tasks));
+    return Timeouts.orThrow(unit.toNanos(time), pool, () -> pool.invokeAny(tasks));
   }
 
   /** Returns the executor of a future's {@code Async} methods. */

@@ -41,7 +41,7 @@ class JdkAsReferenceTest {
           this.out = out;
           return Thread.ofPlatform().daemon().start(() -> tries(() -> { run(number); say("done"); }));
         }
-        void run(int number) throws Exception { switch (number) { %s } }
+        void run(int number) throws Exception { switch (number) { CASES } }
 
         interface Code { void run() throws Exception; }
         record Due(long nanos) implements Delayed {
@@ -69,7 +69,7 @@ class JdkAsReferenceTest {
         IntStream.range(0, snippets.size())
             .mapToObj(i -> "case " + i + " -> {\n" + snippets.get(i) + "\n}\n")
             .collect(Collectors.joining());
-    Compiled compiled = Source.compiled(Source.project(directory, PROGRAM.formatted(cases)));
+    Compiled compiled = Source.compiled(Source.project(directory, PROGRAM.replace("CASES", cases)));
     assertThat(compiled.notSimulated()).isEmpty();
     LoadedProgram simulated = LoadedProgram.load(compiled);
     Class<?> real = Snippets.unchanged(compiled).loadClass("Mine");
