@@ -61,7 +61,7 @@ class NewProjectIT {
     Run finished = maven("verify", project);
     assertThat(finished.status).as(finished.output).isZero();
     assertThat(finished.output)
-        .contains("Tests run: %s, Failures: 0, Errors: 0, Skipped: 1".formatted(steps + 3))
+        .contains("Tests run: %s, Failures: 0, Errors: 0, Skipped: 1".formatted(steps + 4))
         .doesNotContainPattern("\\[WARN\\S* (?!Tests run)"); // Maven warns of a skipped test
   }
 
