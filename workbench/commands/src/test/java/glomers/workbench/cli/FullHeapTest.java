@@ -25,15 +25,19 @@ class FullHeapTest {
         private final List<Long> values = new Vector<>();
         private volatile byte[] garbage;
         public String name() { return "mine"; }
+        // By reflection, because a simulation refuses these methods.
+        private static long memory(String kind) {
+          try { return (long) Runtime.class.getMethod(kind + "Memory").invoke(Runtime.getRuntime()); }
+          catch (ReflectiveOperationException e) { throw new IllegalStateException(e); }
+        }
         public void start(Node node, List<String> args) {
           node.on(Topology.class, request -> node.reply(request, new TopologyOk()));
           node.on(Read.class, request -> node.reply(request, new ReadOk(List.copyOf(values))));
           node.on(Broadcast.class, request -> {
             values.add(request.body().message());
             if (values.size() == 60) {
-              Runtime jvm = Runtime.getRuntime();
               System.gc();
-              long room = jvm.maxMemory() * %s / 100 - jvm.totalMemory() + jvm.freeMemory();
+              long room = memory("max") * %s / 100 - memory("total") + memory("free");
               while (kept.size() < room >> 16) kept.add(new byte[1 << 16]);
               for (int i = 0; i < 10_000; i++) garbage = new byte[50_000];
               kept.clear();
