@@ -34,6 +34,7 @@ public final class ThreadFindings {
       new ConcurrentHashMap<>();
   private volatile boolean isSearchWanted;
   private volatile Optional<String> problem = Optional.empty();
+  private volatile Optional<String> limit = Optional.empty();
 
   public ThreadFindings(LoadedProgram loaded, List<String> args) throws ProgramException {
     program = RewrittenProgram.of(loaded.compiled(), args);
@@ -55,6 +56,7 @@ public final class ThreadFindings {
   public Races.Report races() {
     Races.Report all = races.join();
     problem = problem.or(all::problem);
+    limit = all.limit();
     List<Race> real =
         all.races().stream().filter(it -> !it.keepsLock() || !findsHang(it.sharing())).toList();
     return new Races.Report(real, all.problem(), all.limit(), all.thrown(), all.isOverrun());
@@ -134,9 +136,8 @@ public final class ThreadFindings {
 
   /** Says what the checks that were asked for have left out, if anything. */
   public Optional<String> omission() {
-    Optional<String> limit = races.isDone() ? races.join().limit() : Optional.empty();
     if (!isSearchWanted || Interleavings.canRun(program)) {
-      return limit.filter(_ -> isSearchWanted);
+      return limit;
     }
     return Optional.of(
         OMITTED
