@@ -23,6 +23,11 @@ public final class Alarm implements Runnable {
       this.words = words;
     }
 
+    /** Whether the alarm only ends a wait. */
+    public boolean endsWait() {
+      return this != TASK;
+    }
+
     /** Says what happens when the alarm fires. */
     public String words() {
       return words;
@@ -41,7 +46,7 @@ public final class Alarm implements Runnable {
 
   /** Whether a timer's task only wakes a thread. */
   public static boolean endsWait(Runnable task) {
-    return task instanceof Alarm alarm && alarm.kind != Kind.TASK;
+    return task instanceof Alarm alarm && alarm.kind.endsWait();
   }
 
   @Override

@@ -102,11 +102,9 @@ public final class BasicCalls {
     }
   }
 
-  /** A plain group would pass the exception on to the handler of the workbench. */
   public static void uncaughtException(
       UncaughtExceptionHandler handler, Thread thread, Throwable thrown) {
-    UncaughtExceptionHandler used =
-        handler.getClass() == ThreadGroup.class ? NodeThreads.current().defaultHandler : handler;
+    UncaughtExceptionHandler used = NodeThreads.current().orDefault(handler);
     if (used == null) {
       thrown.printStackTrace(System.err);
     } else {

@@ -274,6 +274,14 @@ public final class NodeThreads {
         .toList();
   }
 
+  /**
+   * Replaces a plain thread group with the node's default handler, which may be null. The group
+   * would pass an exception on to the handler of the workbench.
+   */
+  Thread.UncaughtExceptionHandler orDefault(Thread.UncaughtExceptionHandler handler) {
+    return handler.getClass() == ThreadGroup.class ? defaultHandler : handler;
+  }
+
   void died(Throwable thrown, boolean isTask) {
     guard.endIfStopped(); // the exception may wrap the error that ends the event
     host.died(thrown, isTask);

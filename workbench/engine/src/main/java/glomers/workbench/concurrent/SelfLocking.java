@@ -16,7 +16,6 @@ import java.util.Properties;
 import java.util.Stack;
 import java.util.Vector;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Lets a program's {@code synchronized (list)} exclude the methods of a list that locks itself.
@@ -97,8 +96,10 @@ public final class SelfLocking {
 
   private static boolean locksItself(Object object) {
     return isWrapper(object)
-        || Stream.of(Vector.class, Hashtable.class, StringBuffer.class, ByteArrayOutputStream.class)
-            .anyMatch(type -> type.isInstance(object));
+        || object instanceof Vector
+        || object instanceof Hashtable
+        || object instanceof StringBuffer
+        || object instanceof ByteArrayOutputStream;
   }
 
   private static boolean isWrapper(Object object) {

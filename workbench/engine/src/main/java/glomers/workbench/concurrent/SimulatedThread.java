@@ -73,8 +73,7 @@ public final class SimulatedThread implements ProgramGuard.Carried {
 
   private boolean isHandled(Throwable thrown) {
     node.guard.endIfStopped();
-    Thread.UncaughtExceptionHandler handler = face.getUncaughtExceptionHandler();
-    handler = handler.getClass() == ThreadGroup.class ? node.defaultHandler : handler;
+    Thread.UncaughtExceptionHandler handler = node.orDefault(face.getUncaughtExceptionHandler());
     try {
       if (handler != null) {
         handler.uncaughtException(face, thrown);

@@ -73,7 +73,8 @@ final class AccessedState {
     boolean writes = operand.use() == LibraryCall.Use.WRITE;
     String method = call.effects().name();
     boolean isList = state instanceof ArrayList;
-    boolean usesIndex = isList && call.receiver() == state && method.matches("get|set");
+    boolean usesIndex =
+        isList && call.receiver() == state && (method.equals("get") || method.equals("set"));
     if (operand.isReceiver() && (usesIndex || call.usesExistingKey())) {
       boolean replaces =
           usesIndex
@@ -88,7 +89,7 @@ final class AccessedState {
       boolean iterates =
           !operand.isReceiver()
               || call.effects().iterates()
-              || (isList && !method.matches("size|isEmpty"));
+              || (isList && !method.equals("size") && !method.equals("isEmpty"));
       access(state, operand.elements(), writes, iterates, site);
     }
     if (!usesIndex && call.usesPositions(operand)) {
